@@ -2,9 +2,12 @@ package dev.polyqueue.admin.testtools;
 
 import java.util.Set;
 
-/** Something that the test tools keep for accounts besides their queues and topics. All beans of this type are part of a reset. */
+/**
+ * Per-account state of the test tools, apart from queues and topics. Resetting an account resets all beans of this
+ * type.
+ */
 public interface AccountState {
 
-    /** Forgets it, as if the accounts were new. */
+    /** Clears the state of the given accounts, as if they were new. */
     void reset(Set<String> accounts);
 }

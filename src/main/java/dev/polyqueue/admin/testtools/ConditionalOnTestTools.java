@@ -22,7 +22,7 @@ public @interface ConditionalOnTestTools {
 
     final class Enabled implements Condition {
 
-        /** Binding the settings again for each bean would take a twentieth of the start. */
+        /** Cached, because binding the settings again for each bean would add about 5 % to the startup time. */
         private static final Map<Environment, Boolean> RESULTS = Collections.synchronizedMap(new WeakHashMap<>());
 
         @Override

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.springframework.boot.convert.DurationStyle;
 
-/** Reads durations such as {@code 5s}, {@code 200ms}, {@code 14d} and {@code PT15M}. A number without a unit, such as {@code 0.3}, is in seconds. */
+/**
+ * Reads durations such as {@code 5s}, {@code 200ms}, {@code 14d} and {@code PT15M}. A number without a unit, such as
+ * {@code 0.3}, is in seconds.
+ */
 public final class Durations {
 
     public static final Duration MAX_WAIT = Duration.ofMinutes(10);
@@ -16,7 +19,7 @@ public final class Durations {
     private Durations() {}
 
     public static Duration parse(String name, String text) {
-        if (text.length() > MAX_LENGTH) { // the time to read a number grows with the square of its length
+        if (text.length() > MAX_LENGTH) { // parsing a number takes quadratic time
             throw new InvalidRequestException(name + " must not have more than " + MAX_LENGTH + " characters");
         }
         try {
@@ -27,16 +30,17 @@ public final class Durations {
                             .longValueExact())
                     : DurationStyle.detect(text).parse(text, ChronoUnit.SECONDS);
         } catch (IllegalArgumentException | ArithmeticException invalid) {
-            throw new InvalidRequestException(name + " must be a duration such as 5s, 200ms, 14d or PT15M, not " + text);
+            throw new InvalidRequestException(
+                    name + " must be a duration such as 5s, 200ms, 14d or PT15M, not " + text);
         }
     }
 
-    /** Reads the maximum time to wait for something. */
+    /** Parses the {@code wait} parameter, which must not exceed {@link #MAX_WAIT}. */
     public static Duration wait(String text) {
         return wait("wait", text);
     }
 
-    /** Reads the maximum time to wait for something from a parameter with another name. */
+    /** Like {@link #wait(String)}, for a parameter with another name. */
     public static Duration wait(String name, String text) {
         Duration wait = parse(name, text);
         if (wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
-/** Parts of the texts of failed checks. */
+/** Builds the phrases that the failure messages of checks are made of. */
 public final class FailureTexts {
 
     private static final int MAX_EXCERPT = 100;
@@ -19,12 +19,12 @@ public final class FailureTexts {
 
     private FailureTexts() {}
 
-    /** Such as "1 event" or "2 events". */
+    /** Formats a count, such as "1 event" or "2 events". */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** Such as "300 ms", "1.5 s" or "15 min", rounded. */
+    /** Formats a rounded duration, such as "300 ms", "1.5 s" or "15 min". */
     public static String duration(Duration duration) {
         long millis = duration.toMillis();
         if (millis < 1_000) {
@@ -39,7 +39,7 @@ public final class FailureTexts {
         return duration.toHours() < 2 ? Math.round(millis / 60e3) + " min" : Math.round(millis / 3600e3) + " h";
     }
 
-    /** Such as " within 10 s"; empty if there was no wait. */
+    /** Formats a wait, such as " within 10 s"; empty for a zero wait. */
     public static String within(Duration wait) {
         return wait.isZero() ? "" : " within " + duration(wait);
     }
@@ -51,17 +51,21 @@ public final class FailureTexts {
         return line.replaceAll("[\\s\\p{Cc}\\p{Cf}]+", " ") + (line.length() < text.length() ? "..." : "");
     }
 
-    /** A sentence with the name that was probably meant, or else with all names, of which there must be one. */
+    /**
+     * A sentence that suggests the closest known name, or lists all of them if none is close.
+     *
+     * @param known must not be empty
+     */
     public static String suggestion(String name, Collection<String> known) {
         List<String> sorted = known.stream().distinct().sorted().toList();
         return didYouMean(name, sorted, MAX_TYPOS)
                 .orElseGet(() -> (sorted.size() == 1 ? "There is only " : "There are ") + list(sorted) + ".");
     }
 
-    /** Asks for the first of the closest names; empty if all differ by more typos. */
+    /** Suggests the closest known name, ignoring case; empty if all differ by more than {@code maxTypos} edits. */
     static Optional<String> didYouMean(String name, Collection<String> known, int maxTypos) {
         String written = name.toLowerCase(Locale.ROOT);
-        LevenshteinDistance typos = new LevenshteinDistance(maxTypos); // gives up at once on a name of another length
+        LevenshteinDistance typos = new LevenshteinDistance(maxTypos); // with a limit, very long names cost nothing
         return known.stream()
                 .map(each -> Map.entry(each, typos.apply(each.toLowerCase(Locale.ROOT), written)))
                 .filter(candidate -> candidate.getValue() >= 0)
@@ -69,12 +73,12 @@ public final class FailureTexts {
                 .map(closest -> "Did you mean " + closest.getKey() + "?");
     }
 
-    /** The sentences for a check that needs events or requests which are no longer kept. */
+    /** Explains that events or requests which a check needs were dropped from memory. */
     public static String dropped(String nouns) {
         return "Some " + nouns + " were dropped for lack of memory. To keep more, raise POLYQUEUE_HISTORY_SIZE.";
     }
 
-    /** Such as "a, b and c". Leaves out the end of a long list. */
+    /** Joins names as in "a, b and c". Shortens a long list. */
     public static String list(List<String> names) {
         if (names.size() <= 1) {
             return String.join("", names);
@@ -84,7 +88,10 @@ public final class FailureTexts {
                 + (first == names.size() - 1 ? names.get(first) : names.size() - first + " more");
     }
 
-    /** Such as "account 111122223333", or "the default account" for those of all APIs, which alone come together. */
+    /**
+     * Formats accounts as "account 111122223333", or as "the default account" for the APIs' default accounts, the only
+     * set of several.
+     */
     public static String accounts(Set<String> accounts) {
         return accounts.size() == 1 ? "account " + accounts.iterator().next() : "the default account";
     }

@@ -7,18 +7,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Checks the names of actions and errors that tests write. */
+/** Validates the action and error names in test tool requests. */
 public final class KnownNames {
 
-    /** A name that is further from what was written is not suggested. */
+    /** The largest edit distance at which a name is still suggested. */
     private static final int MAX_TYPOS = 3;
 
     private KnownNames() {}
 
     /**
-     * The APIs that have a name among some of theirs.
+     * Returns the APIs that know a name.
      *
-     * @throws InvalidRequestException with a text and a suggestion if none has
+     * @param otherwise the start of the error message if no API knows it
+     * @param names selects the kind of name, such as an API's actions
+     * @throws InvalidRequestException if no API knows the name; the message suggests alternatives
      */
     public static List<ActionCatalog> apisWith(
             String name, String otherwise, Function<ActionCatalog, Set<String>> names, List<ActionCatalog> apis) {

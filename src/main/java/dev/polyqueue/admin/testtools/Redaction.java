@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Makes what clients have sent fit for the journal: short, on one line, and without secrets. */
+/** Sanitizes client input for the request journal: shortens it, puts it on one line and removes secrets. */
 public final class Redaction {
 
     /** The longest name that any API allows. */
@@ -16,23 +16,23 @@ public final class Redaction {
 
     private static final int MAX_MESSAGE_LENGTH = 300;
 
-    /** The errors whose texts go on to quote headers with signatures, or the part of a body that cannot be parsed. */
+    /** Error codes whose messages quote signed headers or an unparsable part of the request body. */
     private static final Set<String> QUOTING =
             Set.of("IncompleteSignature", "NotAuthenticated", "CannotParseRequest", "MalformedInput", "MalformedXML");
 
     private static final Pattern QUOTATION = Pattern.compile("[:\"<]|(?<![a-z])'");
 
-    /** Receipt handles in quotation marks, whatever is as long as a receipt handle or a signature, and URLs. */
+    /** Matches quoted receipt handles, any token as long as a receipt handle or signature, and URLs. */
     private static final Pattern SECRET = Pattern.compile("\".*\"(?= is not)|\".*|[\\w+/=%-]{32,}|(?<=://)\\S+");
 
-    /** The end of a queue URL, which is taken for the name, may be a query with a signature. */
+    /** Matches a query string. A queue name is taken from the end of the queue URL, which may include a signature. */
     private static final Pattern QUERY = Pattern.compile("\\?[\\w.-]+=.*");
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     private Redaction() {}
 
-    /** @throws InvalidRequestException if a field of a request is longer than any name */
+    /** @throws InvalidRequestException if the field's value is longer than any API allows for a name */
     public static void checkName(String field, @Nullable String name) {
         if (name != null && name.length() > MAX_NAME_LENGTH) {
             throw new InvalidRequestException(field + " must not have more than " + MAX_NAME_LENGTH + " characters");
@@ -45,7 +45,10 @@ public final class Redaction {
                 : QUERY.matcher(printable(name, MAX_NAME_LENGTH)).replaceFirst("?...");
     }
 
-    /** Further lines are left out, because they quote the request as it was signed. */
+    /**
+     * Returns the sanitized first line of an error message. Later lines are dropped because they quote the signed
+     * request.
+     */
     public static String message(ApiError error) {
         String line = error.message().lines().findFirst().orElse("");
         Matcher quotation = QUOTATION.matcher(line);

@@ -8,7 +8,10 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the bodies of requests. Unlike Spring, it refuses unknown fields: a request with a typo would do something else. */
+/**
+ * Reads JSON request bodies. Unlike Spring's default, it rejects unknown fields, so that a typo is not silently
+ * ignored.
+ */
 public final class StrictJson {
 
     private static final JsonMapper JSON = JsonMapper.builder()

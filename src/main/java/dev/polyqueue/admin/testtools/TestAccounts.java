@@ -23,8 +23,9 @@ import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
 /**
- * The accounts that a request is about: that of the parameter {@code account}, else that of the credentials, else those of all
- * callers whose credentials name none, of which each API has one.
+ * The accounts that a test tool request applies to. This is the account in the {@code account} parameter, or else the
+ * one in the credentials, or else the default accounts of all APIs. An API uses its default account for callers whose
+ * credentials name no account.
  */
 public record TestAccounts(Set<String> names) {
 
@@ -36,17 +37,17 @@ public record TestAccounts(Set<String> names) {
                 apis.stream().map(QueueAdminAdapter::defaultAccount).collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** Whether these are the default accounts of all APIs, and not a single account. */
+    /** Whether these are the default accounts of all APIs rather than a single account. */
     public boolean isDefault() {
         return names.size() > 1;
     }
 
-    /** The value of the parameter {@code account} that selects these accounts. */
+    /** The value of the {@code account} parameter that selects these accounts. */
     public String name() {
         return isDefault() ? DEFAULT : names.iterator().next();
     }
 
-    /** Finds the accounts of a request, for methods of controllers that have a parameter of this type. */
+    /** Resolves controller method parameters of type {@link TestAccounts}. */
     public static final class Resolver implements HandlerMethodArgumentResolver {
 
         private static final String ACCOUNT = "account";
@@ -55,11 +56,11 @@ public record TestAccounts(Set<String> names) {
         private static final Pattern CREDENTIAL = Pattern.compile("Credential=([0-9]{12})/");
 
         private final Set<String> defaults;
-        private final Consumer<Set<String>> users;
+        private final Consumer<Set<String>> onUse;
 
-        /** @param users is told for which accounts there was a request */
-        public Resolver(List<QueueAdminAdapter> apis, Consumer<Set<String>> users) {
-            this.users = users;
+        /** @param onUse is called with the accounts of each request */
+        public Resolver(List<QueueAdminAdapter> apis, Consumer<Set<String>> onUse) {
+            this.onUse = onUse;
             this.defaults = defaultsOf(apis).names();
         }
 
@@ -79,15 +80,18 @@ public record TestAccounts(Set<String> names) {
             boolean isForm = type != null && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE);
             if (!isForm
                     || http.getMethod()
-                            .equals("GET")) { // the fields of a form, which is refused later, are parameters too
+                            .equals("GET")) { // form fields count as parameters too; forms are rejected later
                 checkParameters(http, parameter);
             }
             TestAccounts accounts = of(request);
-            users.accept(accounts.names);
+            onUse.accept(accounts.names);
             return accounts;
         }
 
-        /** A parameter that was ignored would let a check pass that should fail, or a request change other accounts. */
+        /**
+         * Rejects unknown, repeated and empty parameters. Ignoring one could let a check pass that should fail, or
+         * apply a request to the wrong accounts.
+         */
         private static void checkParameters(HttpServletRequest request, MethodParameter accounts) {
             List<Parameter> declared = Stream.of(accounts.getExecutable().getParameters())
                     .filter(parameter -> parameter.isAnnotationPresent(RequestParam.class))
@@ -98,8 +102,9 @@ public record TestAccounts(Set<String> names) {
                     .toList();
             request.getParameterMap().forEach((name, values) -> {
                 if (!readsOthers && !known.contains(name)) {
-                    throw new InvalidRequestException("There is no parameter " + name + ", only " + FailureTexts.list(known)
-                            + (request.getMethod().equals("GET") ? "" : ". Everything else is in the body"));
+                    throw new InvalidRequestException(
+                            "There is no parameter " + name + ", only " + FailureTexts.list(known)
+                                    + (request.getMethod().equals("GET") ? "" : ". Everything else is in the body"));
                 }
                 if (values.length > 1) {
                     throw new InvalidRequestException("Give " + name + " only once");

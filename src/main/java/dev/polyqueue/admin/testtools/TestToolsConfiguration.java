@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** What all test tools need. Their constructors choose an executor by its name. */
+/** Beans shared by all test tools. Constructors select an executor by their parameter's name. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnTestTools
 class TestToolsConfiguration {
@@ -23,7 +23,7 @@ class TestToolsConfiguration {
     WebMvcConfigurer testToolsWebMvc() {
         return new WebMvcConfigurer() {
 
-            /** Requests say themselves how long they wait. */
+            /** Disables the asynchronous request timeout, because each request specifies its own wait. */
             @Override
             public void configureAsyncSupport(AsyncSupportConfigurer async) {
                 async.setDefaultTimeout(Long.MAX_VALUE); // not 0, see TomcatCustomizer
@@ -31,13 +31,13 @@ class TestToolsConfiguration {
         };
     }
 
-    /** Finishes the requests that wait. Its tasks never wait for a client or for each other. */
+    /** Completes waiting requests. Its tasks never wait for a client or for each other. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService testToolsExecutor() {
         return Executors.newFixedThreadPool(CHECK_THREADS, new PoolThreadFactory("test-tools"));
     }
 
-    /** Runs what blocks for the database. Has few threads, so that many tests at once do not slow down other clients. */
+    /** Runs blocking database calls. It has few threads, so that many parallel tests do not slow down other clients. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService accountExecutor() {
         return Executors.newFixedThreadPool(ACCOUNT_THREADS, new PoolThreadFactory("test-accounts"));

@@ -1,7 +1,9 @@
 /**
- * Tools for tests over HTTP, below {@code /_polyqueue/}: they show what happened to messages, wait for it, move the clock of an
- * account, inject faults, and reset everything. {@code openapi/test-tools.yaml} describes the requests and {@code docs/testing.md}
- * how to use them. This package has what its subpackages share, and depends on none of them.
+ * HTTP tools for tests, under {@code /_polyqueue/}. They show what happened to messages, wait for it, move an account's
+ * clock, inject faults and reset accounts. {@code openapi/test-tools.yaml} describes the requests, and
+ * {@code docs/testing.md} explains how to use them.
+ *
+ * <p>This package holds the code that its subpackages share, and depends on none of them.
  */
 @NullMarked
 package dev.polyqueue.admin.testtools;

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.springframework.stereotype.Component;
 
-/** Creates, resets and deletes the accounts of tests. */
+/** Creates, resets and deletes test accounts. */
 @Component
 @ConditionalOnTestTools
 final class AccountLifecycle {
@@ -36,7 +36,7 @@ final class AccountLifecycle {
     private final List<AccountState> states;
     private final Executor executor;
 
-    /** @param accountExecutor runs what blocks for the database */
+    /** @param accountExecutor runs the blocking database calls */
     AccountLifecycle(
             AccountService store,
             AccountQueues queues,
@@ -58,52 +58,55 @@ final class AccountLifecycle {
         this.executor = accountExecutor;
     }
 
-    /** Creates a temporary account with the server's declared queues and those of a queue file. */
+    /** Creates a temporary account with the queues from the server's queue files and from the given one. */
     CompletableFuture<TestAccounts> create(String queueFile) {
         TestAccounts account =
                 new TestAccounts(Set.of(Long.toString(random.nextLong(FIRST_NUMBER, 10 * FIRST_NUMBER))));
         return run(() -> {
                     try {
                         queues.declare(account, queueFile, true);
-                    } catch (InvalidRequestException mistakes) {
+                    } catch (InvalidRequestException invalid) {
                         store.delete(account.name());
                         queues.forget(account);
-                        throw mistakes;
+                        throw invalid;
                     }
                 })
                 .thenApply(created -> account);
     }
 
-    /** Declares the queues of a queue file in accounts that exist. */
+    /** Applies a queue file to existing accounts. */
     CompletableFuture<Void> declare(TestAccounts accounts, String queueFile) {
         return run(() -> queues.declare(accounts, queueFile, false));
     }
 
     /**
-     * Lets consumers finish what they have received, and then removes everything but queues and topics.
+     * Lets consumers finish the messages that they have received, and then removes everything except queues and topics.
      *
-     * @return how many messages were still in flight when the time to wait was over
+     * @return the number of messages still in flight when the wait ended
      */
     CompletableFuture<Long> reset(Set<String> accounts, Duration wait) {
         return receivers.whilePaused(accounts, () -> {
             faults.reset(accounts); // first, so that consumers can delete their messages
             return run(() -> accounts.forEach(store::discardPushes))
                     .thenCompose(discarded -> quiet.awaitNothingInFlight(accounts, wait))
-                    .thenCompose(inFlight -> startAfresh(accounts, () -> accounts.forEach(store::purge))
+                    .thenCompose(inFlight -> resetAndRemove(accounts, () -> accounts.forEach(store::purge))
                             .thenApply(done -> inFlight));
         });
     }
 
-    /** Deletes everything in accounts. Those that the server's own files declare queues in get them again. */
+    /** Deletes everything in the accounts. Queues that the server's queue files declare in them are created again. */
     CompletableFuture<Void> delete(TestAccounts accounts) {
-        return startAfresh(accounts.names(), () -> {
+        return resetAndRemove(accounts.names(), () -> {
             accounts.names().forEach(store::delete);
             queues.forget(accounts);
         });
     }
 
-    /** The clocks come first, so that a message that is sent meanwhile is either removed or has the right time. */
-    private CompletableFuture<Void> startAfresh(Set<String> accounts, Runnable remove) {
+    /**
+     * Resets the clocks before removing anything, so that a message sent meanwhile is either removed or has the right
+     * time.
+     */
+    private CompletableFuture<Void> resetAndRemove(Set<String> accounts, Runnable remove) {
         return CompletableFuture.allOf(
                         accounts.stream().map(time::returnToRealTime).toArray(CompletableFuture[]::new))
                 .thenCompose(returned -> run(() -> {

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
- * The declared queues of accounts. An account that a test has created or declared queues in also gets what the server's
- * files declare for the default accounts. All methods block for the database.
+ * Applies queue files to accounts. An account that a test has created, or declared queues in, also gets the queues that
+ * the server's files declare for the default accounts. All methods block on the database.
  */
 @Component
 @ConditionalOnTestTools
@@ -29,10 +29,11 @@ final class AccountQueues {
     }
 
     /**
-     * Creates and changes the queues of the server's files and of a text, which replaces the one declared before.
+     * Creates the queues of the server's files, and applies the given queue file, which replaces the accounts' previous
+     * one.
      *
-     * @param temporary whether a new account is deleted when nobody uses it
-     * @throws InvalidRequestException if the text has mistakes
+     * @param temporary whether a new account is deleted once it is no longer used
+     * @throws InvalidRequestException if the queue file is invalid
      */
     void declare(TestAccounts accounts, String text, boolean temporary) {
         AccountMapping mapping = accounts.isDefault() ? defaultsAmong(accounts.names()) : into(accounts.name());
@@ -45,7 +46,7 @@ final class AccountQueues {
             return account;
         });
         if (temporary) {
-            store.declare(accounts.name(), text, true); // first, so that it is deleted whatever happens next
+            store.declare(accounts.name(), text, true); // first, so that it is cleaned up even if the rest fails
         }
         List<Declarations> ofServer = ofServer(accounts.names());
         if (!accounts.isDefault()) {
@@ -58,7 +59,7 @@ final class AccountQueues {
         }
     }
 
-    /** Creates the declared queues, consumer groups, topics and subscriptions that have been deleted. */
+    /** Recreates the declared queues, consumer groups, topics and subscriptions that have been deleted. */
     void createMissing(Set<String> accounts) {
         List<Declarations> declared = ofServer(accounts);
         store.queues(TestAccounts.DEFAULT).ifPresent(text -> declared.addAll(files.of(text, defaultsAmong(accounts))));
@@ -71,7 +72,7 @@ final class AccountQueues {
         files.createMissing(declared);
     }
 
-    /** Forgets what tests have declared. */
+    /** Removes the queue files that tests have declared for the accounts. */
     void forget(TestAccounts accounts) {
         accounts.names().forEach(store::remove);
         if (accounts.isDefault()) {
@@ -79,7 +80,7 @@ final class AccountQueues {
         }
     }
 
-    /** What the server has created in these accounts when it started. */
+    /** The declarations that the server's own queue files make for these accounts. */
     private List<Declarations> ofServer(Set<String> accounts) {
         return new ArrayList<>(files.ofServer((declared, isDefault) -> accounts.contains(declared) ? declared : null));
     }

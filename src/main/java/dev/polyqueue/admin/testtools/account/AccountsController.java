@@ -35,14 +35,17 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Gives tests accounts of their own, and empties them between tests. */
+/** Gives tests their own accounts, and resets them between tests. */
 @Tag(name = "Accounts")
 @RestController
 @ConditionalOnTestTools
 @RequestMapping(TestToolsPaths.BASE)
 class AccountsController {
 
-    /** Any secret will do, and any access key or tenancy without an account number selects the default accounts. */
+    /**
+     * A placeholder credential. Any secret is accepted, and an access key or tenancy without an account number selects
+     * the default accounts.
+     */
     private static final String ANY = "polyqueue";
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{12}");
@@ -53,7 +56,7 @@ class AccountsController {
     private final UnusedAccounts unused;
     private final Executor executor;
 
-    /** @param accountExecutor runs what blocks for the database */
+    /** @param accountExecutor runs the blocking database calls */
     AccountsController(
             AccountLifecycle lifecycle,
             QueueService queues,
@@ -71,10 +74,11 @@ class AccountsController {
     record QueueDeclaration(@Nullable String queues) {}
 
     /**
-     * An account, with credentials that select it. If an API has keys, they decide instead.
+     * An account and the credentials that select it. If keys are configured for an API, the key determines the account
+     * instead.
      *
      * @param account 12 digits, or {@code default}
-     * @param region the region of its SQS queues if they all have the same; else that of declared ones that name none
+     * @param region the region of its SQS queues if they share one; otherwise the default region for declared queues
      * @param accessKeyId for SQS and MNS
      * @param tenancyId for OCI Queue
      */
@@ -100,12 +104,12 @@ class AccountsController {
             @Nullable String url,
             @Nullable String id) {}
 
-    /** @param inFlight how many messages were still in flight when the wait was over. They are gone too */
+    /** @param inFlight the number of messages still in flight when the wait ended. They were removed too */
     record Reset(long inFlight) {}
 
     /**
-     * Creates an account. It has the queues that the server's files declare for the default accounts, and those of the
-     * body. It is deleted when neither the test tools nor an API have been used with it for an hour.
+     * Creates an account. It gets the queues that the server's queue files declare for the default accounts, and those
+     * in the request body. It is deleted after an hour without requests to the test tools or to an API.
      */
     @PostMapping("/accounts")
     @ResponseStatus(HttpStatus.CREATED)
@@ -116,9 +120,9 @@ class AccountsController {
     }
 
     /**
-     * Declares queues in an account. For applications whose credentials cannot be changed. Creates what is missing and
-     * changes what differs, and a reset creates it again if it was deleted. Replaces an earlier declaration, but deletes
-     * nothing.
+     * Declares queues in an account. Use this for applications whose credentials cannot be changed. Missing queues are
+     * created, differing ones are changed, and a reset recreates deleted ones. The declaration replaces an earlier one,
+     * but deletes nothing.
      *
      * @param account {@code default} for the default accounts of all APIs, or 12 digits
      */
@@ -133,7 +137,7 @@ class AccountsController {
     }
 
     /**
-     * Shows an account with the queues that exist now.
+     * Shows an account and its current queues.
      *
      * @param account {@code default} for the default accounts of all APIs, or 12 digits
      */
@@ -143,9 +147,8 @@ class AccountsController {
     }
 
     /**
-     * Deletes everything in an account. Deletes all queues, topics, tasks, faults and snapshots, and returns the clock to
-     * real time. Receives that wait for messages fail. If the server has created queues in this account when it started,
-     * it creates them again.
+     * Deletes everything in an account. Deletes all queues, topics, tasks, faults and snapshots, and returns the clock
+     * to real time. Waiting receives fail. Queues that the server created in this account at startup are created again.
      *
      * @param account {@code default} for the default accounts of all APIs, or 12 digits
      */
@@ -158,10 +161,10 @@ class AccountsController {
     /**
      * Empties an account for the next test. Ends all faults, and waits until no message is in flight; consumers get no
      * new messages meanwhile. Then removes all messages, deduplication IDs, pushes and snapshots, and returns the clock
-     * to real time. Queues, consumer groups, topics, subscriptions and waiting receives remain, and declared ones that
-     * were deleted are created again. Checks then see only later events and requests.
+     * to real time. Queues, consumer groups, topics, subscriptions and waiting receives remain, and deleted ones are
+     * created again if they were declared. Checks then see only later events and requests.
      *
-     * @param wait the longest time to wait for messages in flight, such as {@code 5s} or {@code 200ms}
+     * @param wait the longest time to wait for in-flight messages, such as {@code 5s} or {@code 200ms}
      */
     @PostMapping("/reset")
     CompletableFuture<Reset> resetAccount(TestAccounts accounts, @RequestParam(defaultValue = "3s") String wait) {
@@ -170,7 +173,8 @@ class AccountsController {
 
     private TestAccounts named(String account) {
         if (!account.equals(TestAccounts.DEFAULT) && !NUMBER.matcher(account).matches()) {
-            throw new InvalidRequestException("An account is 12 digits or " + TestAccounts.DEFAULT + ", not " + account);
+            throw new InvalidRequestException(
+                    "An account is 12 digits or " + TestAccounts.DEFAULT + ", not " + account);
         }
         TestAccounts accounts = account.equals(TestAccounts.DEFAULT)
                 ? TestAccounts.defaultsOf(apis.all())

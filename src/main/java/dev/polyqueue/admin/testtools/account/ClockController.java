@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Moves and stops the clocks of accounts. */
+/** Moves and freezes account clocks. */
 @Tag(name = "Clock")
 @RestController
 @ConditionalOnTestTools
@@ -45,27 +45,30 @@ class ClockController {
     }
 
     /**
-     * A clock. If the request is about several accounts, it is that of the first one by name.
+     * An account's clock. For a request that covers several accounts, the clock of the first in alphabetical order.
      *
-     * @param offset how far it is ahead of real time, in ISO 8601
+     * @param offset how far the clock is ahead of real time, as an ISO 8601 duration
      */
     record ShownClock(Instant now, boolean frozen, String offset) {}
 
-    /** @param by how far, such as {@code 90s}, {@code 15m}, {@code 14d} or {@code PT15M}. A number is in seconds */
+    /**
+     * @param by how far to move the clock, such as {@code 90s}, {@code 15m}, {@code 14d} or {@code PT15M}. A plain
+     *     number means seconds
+     */
     record Advance(@Nullable String by) {}
 
     /**
-     * What has happened.
+     * The result of advancing the clock.
      *
-     * @param visible messages that were delayed or in flight became visible
-     * @param expired messages were removed because their retention period was over
+     * @param visible the number of delayed or in-flight messages that became visible
+     * @param expired the number of messages that were removed because their retention period ended
      */
     record Advanced(Instant now, long visible, long expired) {}
 
     /**
-     * Shows the time of an account. Each account has its own clock, which all times of its queues, messages and topics
-     * follow. After an hour without requests to the test tools, it shows real time again. A restart keeps it, but
-     * servers that are running do not share their clocks.
+     * Shows the time of an account. Each account has its own clock, which its queues, messages and topics follow. The
+     * clock returns to real time after an hour without requests to the test tools. It survives a restart, but running
+     * servers do not share their clocks.
      */
     @GetMapping
     ShownClock getClock(TestAccounts accounts) {
@@ -78,9 +81,9 @@ class ClockController {
     }
 
     /**
-     * Lets time pass. Moves the clock forward. Responds when everything has happened that is due by then: delayed
-     * messages and messages in flight are visible, and waiting receivers have got them. Expired messages are gone.
-     * Pushes of topics were attempted, each at its time.
+     * Moves the clock forward. Responds once everything that was due by the new time has happened: delayed and
+     * in-flight messages have become visible and reached waiting receivers, expired messages are gone, and topic pushes
+     * were attempted at their due times.
      */
     @PostMapping("/advance")
     CompletableFuture<Advanced> advanceClock(
@@ -100,7 +103,7 @@ class ClockController {
     }
 
     /**
-     * Tells what an advance would do, without moving the clock.
+     * Shows what an advance would do, without moving the clock.
      *
      * @param by how far, as in {@code advanceClock}
      */
@@ -125,22 +128,22 @@ class ClockController {
         return by;
     }
 
-    /** Stops the clock. It then moves only when it is advanced. Receives that wait for messages end in real time. */
+    /** Freezes the clock. It then moves only when it is advanced. Long polls still time out in real time. */
     @PostMapping("/freeze")
     CompletableFuture<ShownClock> freezeClock(TestAccounts accounts) {
         return change(accounts, time::freeze);
     }
 
-    /** Lets a stopped clock continue from the time that it shows. */
+    /** Lets a frozen clock continue from the time that it shows. */
     @PostMapping("/resume")
     CompletableFuture<ShownClock> resumeClock(TestAccounts accounts) {
         return change(accounts, time::resume);
     }
 
     /**
-     * Returns to real time. Messages that were visible stay visible. Delayed messages and those in flight stay hidden for
-     * as long as they had left, unless the clock was frozen and has fallen behind. If it was ahead, receipt handles of MNS
-     * from before are void, because they name the time when their message is visible again.
+     * Returns the clock to real time. Visible messages stay visible. Delayed and in-flight messages stay hidden for
+     * their remaining time, unless the clock was frozen and has fallen behind. If the clock was ahead, earlier MNS
+     * receipt handles become invalid, because they contain the time when the message becomes visible again.
      */
     @DeleteMapping
     CompletableFuture<ShownClock> resetClock(TestAccounts accounts) {

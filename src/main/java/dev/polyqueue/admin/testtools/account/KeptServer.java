@@ -28,8 +28,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes this server one that the launcher keeps between test runs. It is cleaned when a lease begins, and not when one
- * ends, so that the console links in a run's failures still work afterwards.
+ * Lets the launcher keep this server running between test runs, each of which leases it. The server is cleaned when a
+ * lease begins rather than when it ends, so that the console links in a run's failure messages still work afterwards.
  */
 @Component
 @ConditionalOnProperty(ControlServer.SOCKET_PROPERTY)
@@ -37,7 +37,7 @@ final class KeptServer implements ControlServer.LeaseHandler {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
-    /** Between leases, the scheduled jobs go on for this long after a request, since the console needs them. */
+    /** Between leases, scheduled jobs keep running for this long after a request, because the console needs them. */
     private static final Duration JOBS_AFTER_REQUEST = Duration.ofSeconds(10);
 
     private final WebServerApplicationContext context;
@@ -67,7 +67,7 @@ final class KeptServer implements ControlServer.LeaseHandler {
     void acceptLeases() throws IOException {
         pushes.suspend();
         control.listen(Path.of(System.getProperty(ControlServer.SOCKET_PROPERTY)));
-        Thread watcher = new Thread(this::watchIdleTime, "idle-time"); // not a scheduled job, since it pauses those
+        Thread watcher = new Thread(this::watchIdleTime, "idle-time"); // not a scheduled job, because it pauses those
         watcher.setDaemon(true);
         watcher.start();
     }
@@ -81,7 +81,7 @@ final class KeptServer implements ControlServer.LeaseHandler {
             connector.pause();
             cleaner.clean(); // ends long polls and delayed requests while Tomcat can still finish them
             connector.stop();
-            cleaner.clean(); // removes what the last requests have done
+            cleaner.clean(); // removes whatever the last requests left behind
             queues.applyLeaseFiles(directory, queueFiles);
             pushes.resume();
             listenOnNewPort(connector);
@@ -95,7 +95,10 @@ final class KeptServer implements ControlServer.LeaseHandler {
         return url;
     }
 
-    /** A worker that has survived an earlier run knows only that run's port. */
+    /**
+     * Switches to a port that no earlier lease used, so that workers left over from an earlier run cannot reach the
+     * server.
+     */
     private void listenOnNewPort(Connector connector) throws LifecycleException {
         connector.start();
         while (!usedPorts.add(connector.getLocalPort())) {

@@ -20,14 +20,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Waits until the consumers of accounts have nothing to do. Holds no thread meanwhile. */
+/** Waits, without holding a thread, until the consumers of some accounts have nothing left to do. */
 @Component
 @ConditionalOnTestTools
 public final class QuietAccounts {
 
     private static final Duration QUIET = Duration.ofMillis(200);
 
-    /** A consumer that has polled so recently is expected to come back for visible messages. */
+    /** A consumer that has polled within this time is expected to come back for visible messages. */
     private static final Duration POLLING = Duration.ofSeconds(1);
 
     private static final long PAUSE_MILLIS = 40;
@@ -39,9 +39,9 @@ public final class QuietAccounts {
     private final Faults faults;
     private final Duplicates duplicates;
     private final Executor executor;
-    private final Executor afterAPause;
+    private final Executor delayedExecutor;
 
-    /** @param accountExecutor runs what blocks for the database */
+    /** @param accountExecutor runs the blocking database calls */
     QuietAccounts(
             QueueService queues,
             MessageService messages,
@@ -57,12 +57,12 @@ public final class QuietAccounts {
         this.faults = faults;
         this.duplicates = duplicates;
         this.executor = accountExecutor;
-        this.afterAPause = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, accountExecutor);
+        this.delayedExecutor = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, accountExecutor);
     }
 
     /**
-     * Waits until no message, push or request that a fault has delayed is in flight. Completes with how many still are
-     * when the time is over, or with 0.
+     * Waits until no message, push or fault-delayed request is in flight. Completes with 0, or with the number still in
+     * flight when the time is up.
      */
     CompletableFuture<Long> awaitNothingInFlight(Set<String> accounts, Duration atMost) {
         long deadline = System.nanoTime() + atMost.toNanos();
@@ -70,30 +70,30 @@ public final class QuietAccounts {
     }
 
     /**
-     * Waits until, for 200 ms, nothing has been in flight, and nothing visible or about to be duplicated where a consumer is
-     * polling. Completes with false if it gives up before. Cancelling it ends the wait.
+     * Waits until the accounts have been quiet for 200 ms: nothing is in flight, and no polled consumer group has a
+     * visible message or a pending duplicate. Completes with false if it gives up. Cancelling the future ends the wait.
      *
-     * @param patience it gives up when no message has been received for so long, such as after a handler has failed
-     * @param atMost it gives up after this time even if messages are still being received
+     * @param maxIdle gives up when no message has been received for this long, for example after a handler has failed
+     * @param atMost gives up after this time even if messages are still being received
      */
-    public CompletableFuture<Boolean> awaitQuiet(Set<String> accounts, Duration patience, Duration atMost) {
+    public CompletableFuture<Boolean> awaitQuiet(Set<String> accounts, Duration maxIdle, Duration atMost) {
         long deadline = System.nanoTime() + atMost.toNanos();
         QuietPeriod period = new QuietPeriod(accounts);
         return repeat(
-                period::isLongEnough, quiet -> quiet || isOver(period.busyAt + patience.toNanos()) || isOver(deadline));
+                period::isLongEnough, quiet -> quiet || isOver(period.busyAt + maxIdle.toNanos()) || isOver(deadline));
     }
 
-    /** Counts, one after another, that have found nothing to do. */
+    /** Tracks how long consecutive checks have found no work. */
     private final class QuietPeriod {
 
         private final Set<String> accounts;
 
-        /** When the first of them ended, on the scale of {@link System#nanoTime}; null if the last count found work. */
+        /** The {@link System#nanoTime} when the quiet period began; null if the last check found work. */
         private @Nullable Long since;
 
         private long deliveries;
 
-        /** When it began, or when a count last found that a message had been received. */
+        /** When the wait began, or when a check last found that a message had been received. */
         private long busyAt = System.nanoTime();
 
         QuietPeriod(Set<String> accounts) {
@@ -104,7 +104,7 @@ public final class QuietAccounts {
         CompletableFuture<Boolean> isLongEnough() {
             long startedAt = System.nanoTime();
             return count(accounts, QuietAccounts.this::work).thenApply(work -> {
-                long before = deliveries; // a message can be received and deleted between two counts
+                long before = deliveries; // a message can be received and deleted between two checks
                 deliveries = deliveries();
                 if (deliveries != before) {
                     busyAt = System.nanoTime();
@@ -128,12 +128,12 @@ public final class QuietAccounts {
                 ? messages.counts(queue, consumerGroup)
                         .thenApply(counts -> counts.inFlight()
                                 + counts.visible()
-                                + duplicates.countOvertaken(consumerGroup.id())
+                                + duplicates.countDeletedByDuplicate(consumerGroup.id())
                                 + duplicates.countHeldBack(consumerGroup.id()))
                 : messages.countInFlight(queue, consumerGroup);
     }
 
-    /** The pushes and delayed requests in progress, plus a count for each consumer group. */
+    /** Sums the pushes and delayed requests in progress and the given count for each consumer group. */
     private CompletableFuture<Long> count(
             Set<String> accounts, BiFunction<Queue, ConsumerGroup, CompletableFuture<Long>> count) {
         CompletableFuture<Long> total = CompletableFuture.completedFuture(
@@ -141,7 +141,7 @@ public final class QuietAccounts {
         for (String account : accounts) {
             for (Queue queue : queues.ofAccount(account)) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
-                    // One after another, so that an account with many queues leaves room for the queries of others.
+                    // One query at a time, so that an account with many queues does not crowd out the others.
                     total = total.thenCompose(
                             sum -> count.apply(queue, consumerGroup).thenApply(more -> sum + more));
                 }
@@ -164,7 +164,7 @@ public final class QuietAccounts {
             } else if (isLast.test(result)) {
                 last.complete(result);
             } else if (!last.isCancelled()) {
-                repeat(step, isLast, afterAPause, last);
+                repeat(step, isLast, delayedExecutor, last);
             }
         });
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/** Removes what test runs have left on a kept server. */
+/** Removes everything that earlier test runs have left on a {@link KeptServer}. */
 @Component
 @ConditionalOnProperty(ControlServer.SOCKET_PROPERTY)
 final class ServerCleaner {
@@ -43,10 +43,10 @@ final class ServerCleaner {
     }
 
     /**
-     * Deletes all accounts and clears the memory. It repeats that until nothing is left, because requests and pushes in
-     * progress leave traces when they end. The caller keeps new requests away.
+     * Deletes all accounts and clears all in-memory state. Repeats until nothing is left, because requests and pushes
+     * in progress add state when they end. The caller must keep new requests out.
      *
-     * @throws IllegalStateException if something remains, so that the server is replaced and not used
+     * @throws IllegalStateException if something remains, so that the server is replaced instead of reused
      */
     void clean() {
         long start = System.nanoTime();

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Keeps and restores what accounts own. */
+/** Takes and restores snapshots of accounts. */
 @Tag(name = "Accounts")
 @RestController
 @ConditionalOnTestTools
@@ -44,10 +44,10 @@ class SnapshotsController implements AccountState {
 
     private final History history;
     private final Executor executor;
-    /** The last event before each snapshot that was taken by this server. */
+    /** For each snapshot that this server has taken, the number of the last event before it. */
     private final Map<Key, Long> lastEvents = new ConcurrentHashMap<>();
 
-    /** @param accountExecutor runs what blocks for the database */
+    /** @param accountExecutor runs the blocking database calls */
     SnapshotsController(AccountService accounts, History history, Executor accountExecutor) {
         this.accounts = accounts;
 
@@ -64,7 +64,7 @@ class SnapshotsController implements AccountState {
                 () -> new Snapshots(byName(owners.names()).values()), executor);
     }
 
-    /** The snapshots of some accounts, those with the same name as one. */
+    /** Returns the accounts' snapshots by name. Snapshots with the same name are added up. */
     private Map<String, Snapshot> byName(Set<String> names) {
         return names.stream()
                 .flatMap(account -> accounts.snapshots(account).stream())
@@ -77,9 +77,9 @@ class SnapshotsController implements AccountState {
     }
 
     /**
-     * Keeps what an account has. Keeps all queues with their settings, tags, consumer groups and messages, and all
-     * topics with their subscriptions. Replaces a snapshot with the same name. The snapshots of an account are deleted
-     * after an hour without requests to the test tools.
+     * Takes a snapshot of an account. It contains all queues with their settings, tags, consumer groups and messages,
+     * and all topics with their subscriptions. It replaces a snapshot with the same name. An account's snapshots are
+     * deleted after an hour without requests to the test tools.
      *
      * @param name 1 to 80 letters, digits, dots, hyphens and underscores
      */
@@ -105,9 +105,9 @@ class SnapshotsController implements AccountState {
     }
 
     /**
-     * Returns an account to a snapshot. Afterwards, the account has exactly the queues, messages and topics of the
-     * snapshot, whatever has happened since. Delays, visibility timeouts and retention periods go on from where they
-     * were. Events since the snapshot are forgotten. Receipt handles from before are void.
+     * Restores a snapshot. Afterwards, the account has exactly the snapshot's queues, messages and topics. Delays,
+     * visibility timeouts and retention periods resume where they were. Events since the snapshot are discarded, and
+     * earlier receipt handles become invalid.
      *
      * @param name 1 to 80 letters, digits, dots, hyphens and underscores
      */
@@ -146,7 +146,10 @@ class SnapshotsController implements AccountState {
                 () -> owners.names().forEach(account -> accounts.removeSnapshot(account, name)), executor);
     }
 
-    /** The snapshots themselves are removed with everything else that the accounts own, or by the store after an hour. */
+    /**
+     * Clears only the event numbers. {@link AccountService} deletes the snapshots themselves, with the account's other
+     * data or after an hour.
+     */
     @Override
     public void reset(Set<String> names) {
         lastEvents.keySet().removeIf(key -> names.contains(key.account));

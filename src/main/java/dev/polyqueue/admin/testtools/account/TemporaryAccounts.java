@@ -10,14 +10,16 @@ import java.util.Set;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Deletes the accounts that were created for tests and that nobody uses any more, because a test run may have been killed. */
+/** Deletes temporary test accounts that are no longer used, for example because their test run was killed. */
 @Component
 @ConditionalOnTestTools
 class TemporaryAccounts {
 
-    private static final Duration KEPT = Duration.ofHours(1);
+    private static final Duration MAX_UNUSED = Duration.ofHours(1);
 
-    /** Each server reports the accounts that it has seen within this time, so that no other server deletes them. */
+    /**
+     * Each server marks the accounts that it has seen within this time as used, so that no other server deletes them.
+     */
     private static final Duration RECENT = Duration.ofMinutes(5);
 
     private final TestAccountService store;
@@ -41,7 +43,7 @@ class TemporaryAccounts {
         if (!used.isEmpty()) {
             store.markUsed(used);
         }
-        for (String account : store.unusedFor(KEPT)) {
+        for (String account : store.unusedFor(MAX_UNUSED)) {
             lifecycle.delete(new TestAccounts(Set.of(account))).join();
         }
     }

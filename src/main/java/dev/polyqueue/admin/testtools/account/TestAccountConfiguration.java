@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Finds the accounts of requests, and keeps their clocks. */
+/** Resolves the accounts of requests, and sets up the account clocks. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnTestTools
 class TestAccountConfiguration {
@@ -63,7 +63,7 @@ class TestAccountConfiguration {
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
     }
 
-    /** The clocks that tests moved before the server started return to real time after an hour, like all others. */
+    /** Restores the saved clocks. Like all others, they return to real time after an hour without use. */
     @Bean
     BeforeWebServer restoreClocks(AccountClockService clocks, UnusedAccounts unused) {
         return new BeforeWebServer(() -> unused.used(clocks.restoreAll()));

@@ -14,45 +14,45 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Returns accounts to real time for which the test tools were not used for an hour, because a test may have ended without doing so.
- * For the same reason, the store removes their snapshots, and must know which accounts are in use.
+ * Resets an account's clock after an hour without test tool requests, in case its test ended without doing so. Also
+ * reports which accounts are in use, so that their snapshots are kept.
  */
 final class UnusedAccounts {
 
-    private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long MAX_UNUSED_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final LongSupplier nanoTime;
-    private final Consumer<Set<String>> users;
+    private final Consumer<Set<String>> onUse;
     private final List<AccountState> states;
     private final Executor aMinuteLater;
     private final Map<String, Long> lastUse = new ConcurrentHashMap<>();
-    /** Those that {@link #users} was not told about yet. */
+    /** The accounts used since the last report to {@link #onUse}. */
     private final Set<String> usedLately = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     /**
      * @param nanoTime like {@link System#nanoTime}
-     * @param users is told every minute which accounts were used since
-     * @param states what to reset
+     * @param onUse is called once a minute with the accounts used in that minute
+     * @param states the state to reset for unused accounts
      * @param aMinuteLater runs tasks with a delay of one minute
      */
     UnusedAccounts(
-            LongSupplier nanoTime, Consumer<Set<String>> users, List<AccountState> states, Executor aMinuteLater) {
+            LongSupplier nanoTime, Consumer<Set<String>> onUse, List<AccountState> states, Executor aMinuteLater) {
         this.nanoTime = nanoTime;
-        this.users = users;
+        this.onUse = onUse;
         this.states = List.copyOf(states);
         this.aMinuteLater = aMinuteLater;
     }
 
-    /** Reports a request for some accounts. */
+    /** Records a request for the accounts. */
     void used(Set<String> accounts) {
         accounts.forEach(account -> lastUse.put(account, nanoTime.getAsLong()));
         usedLately.addAll(accounts);
         schedule();
     }
 
-    /** Whether there was a request for an account within some time of at most an hour. */
+    /** Whether the account had a request within the given time, which must be at most an hour. */
     boolean wasUsedWithin(String account, Duration time) {
         Long last = lastUse.get(account);
         return last != null && nanoTime.getAsLong() - last < time.toNanos();
@@ -70,7 +70,7 @@ final class UnusedAccounts {
         usedLately.removeAll(used);
         long now = nanoTime.getAsLong();
         Set<String> unused = lastUse.entrySet().stream()
-                .filter(use -> now - use.getValue() >= KEPT_NANOS)
+                .filter(use -> now - use.getValue() >= MAX_UNUSED_NANOS)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         lastUse.keySet().removeAll(unused);
@@ -81,7 +81,7 @@ final class UnusedAccounts {
             states.forEach(state -> state.reset(unused));
         }
         if (!used.isEmpty()) {
-            users.accept(used);
+            onUse.accept(used);
         }
     }
 }

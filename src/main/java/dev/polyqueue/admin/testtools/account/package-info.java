@@ -1,4 +1,4 @@
-/** The accounts of tests: creates, resets and deletes them, moves their clocks, and takes snapshots of them. */
+/** Test accounts: creating, resetting and deleting them, moving their clocks, and taking snapshots. */
 @NullMarked
 package dev.polyqueue.admin.testtools.account;
 

@@ -10,7 +10,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Answers a failed check with the whole text for the author of the test. */
+/** Responds to a failed check with the full failure message for the test's author. */
 @RestControllerAdvice(basePackageClasses = CheckFailedAdvice.class)
 @ConditionalOnTestTools
 @Order(Ordered.HIGHEST_PRECEDENCE)

@@ -2,7 +2,10 @@ package dev.polyqueue.admin.testtools.check;
 
 import java.util.Set;
 
-/** A check has failed. {@link CheckFailedAdvice} answers with its text, followed by what every failure ends with. */
+/**
+ * Signals a failed check. {@link CheckFailedAdvice} responds with its message, followed by the context from
+ * {@link Reports#complete}.
+ */
 final class CheckFailedException extends RuntimeException {
 
     private final int status;
@@ -10,8 +13,8 @@ final class CheckFailedException extends RuntimeException {
     private final transient Set<String> accounts;
 
     /**
-     * @param status 408 after a wait in vain, else 409
-     * @param text whole sentences, on one line or more
+     * @param status 408 if a wait timed out, otherwise 409
+     * @param text whole sentences, on one or more lines
      */
     CheckFailedException(int status, String code, String text, Set<String> accounts) {
         super(text, null, false, false);
@@ -20,12 +23,12 @@ final class CheckFailedException extends RuntimeException {
         this.accounts = accounts;
     }
 
-    /** What was expected has not happened in time. */
+    /** The expected events or requests did not happen in time. */
     static CheckFailedException timeout(String text, Set<String> accounts) {
         return new CheckFailedException(408, "Timeout", text, accounts);
     }
 
-    /** Waiting longer would not help. */
+    /** The check failed, and waiting longer would not help. */
     static CheckFailedException conflict(String code, String text, Set<String> accounts) {
         return new CheckFailedException(409, code, text, accounts);
     }

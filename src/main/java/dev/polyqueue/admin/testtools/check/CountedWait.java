@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.springframework.stereotype.Component;
 
-/** Waits until it makes sense to count the events or the requests that a check is about. */
+/** Waits until the events or requests of a check are ready to be counted. */
 @Component
 @ConditionalOnTestTools
 final class CountedWait {
@@ -27,8 +27,8 @@ final class CountedWait {
     }
 
     /**
-     * Completes when there are as many as expected, or the wait is over. If they must not be more and are not yet, it then waits
-     * until the accounts are quiet, so that a check does not pass just because the application is slow.
+     * Completes when the expected count is reached or the wait ends. An exact check that has reached its count then
+     * also waits until the accounts are quiet, so that it does not pass merely because the application is slow.
      */
     CompletableFuture<Void> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
         return waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
@@ -42,10 +42,10 @@ final class CountedWait {
     }
 
     /**
-     * Completes when the accounts are quiet, or when the outcome of a check can no longer change.
+     * Completes when the accounts are quiet, or when the check's outcome can no longer change.
      *
      * @param settle how long to wait after the last message was received
-     * @param maxWait how long to wait while messages keep being received, if that is longer
+     * @param maxWait the overall limit while messages keep being received, if it is longer than {@code settle}
      */
     CompletableFuture<Void> settle(Set<String> accounts, Duration settle, Duration maxWait, BooleanSupplier isDecided) {
         Duration atMost = maxWait.compareTo(settle) > 0 ? maxWait : settle;
@@ -54,6 +54,6 @@ final class CountedWait {
                 waits.until(accounts, Durations.MAX_WAIT, () -> quieted.isDone() || isDecided.getAsBoolean());
         return CompletableFuture.anyOf(quieted, decided)
                 .whenComplete((first, failure) -> quieted.cancel(false))
-                .thenRunAsync(() -> {}, executor); // what follows may block, which threads of the store must not
+                .thenRunAsync(() -> {}, executor); // later steps may block, so leave the database threads
     }
 }

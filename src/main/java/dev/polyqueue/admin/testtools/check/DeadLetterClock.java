@@ -33,7 +33,7 @@ class DeadLetterClock {
     private final AccountTime time;
     private final MessageTexts texts;
 
-    /** The numbers of the events that earlier calls have returned, so that each dead letter satisfies one call only. */
+    /** The numbers of the events that earlier calls have returned, so that each dead letter satisfies only one call. */
     private final Set<Long> returned = Collections.newSetFromMap(
             Caffeine.newBuilder().maximumSize(10_000).<Long, Boolean>build().asMap());
 
@@ -48,9 +48,10 @@ class DeadLetterClock {
     }
 
     /**
-     * Completes with the message in the consumer group that it has left, or fails with {@link CheckFailedException}.
+     * Completes with the dead-lettered message's state in its source consumer group, or fails with
+     * {@link CheckFailedException}.
      *
-     * @param maxWait for the queue to exist, and for each delivery
+     * @param maxWait how long to wait for the queue to exist, and for each delivery
      * @param processingTime how long a consumer gets to delete a message
      */
     CompletableFuture<MessageCopy> advance(
@@ -77,7 +78,7 @@ class DeadLetterClock {
         return accounts.stream().mapToLong(history::resetAt).max().orElse(0);
     }
 
-    /** One call. Its steps run one after the other. */
+    /** The state of one call. Its steps run one after another. */
     private final class Run {
 
         private final Set<String> accounts;
@@ -89,14 +90,14 @@ class DeadLetterClock {
         private final long deadline = System.nanoTime() + Durations.MAX_WAIT.toNanos();
 
         /**
-         * When the last message arrived that was no dead letter at the call. Messages that were gone by then belong to an
-         * earlier step of the test.
+         * The arrival event number of the newest message that was not yet dead-lettered when the call began. Messages
+         * that were gone before it belong to an earlier step of the test.
          */
         private final long goneBefore;
 
         private final boolean beganWithMessages;
 
-        /** The number of the latest receive or change of visibility that was dealt with. */
+        /** The event number of the latest receive or visibility change that this call has handled. */
         private long handled;
 
         private List<MessageCopy> copies = List.of();
@@ -123,7 +124,10 @@ class DeadLetterClock {
                     .orElse(0);
         }
 
-        /** A call goes on after its test has timed out, and must not move the clock of the next one. */
+        /**
+         * Reads the messages' current state. Fails if the account was reset: a call outlives a test that timed out, and
+         * must not move the next test's clock.
+         */
         private void read() {
             copies = MessageCopy.in(sources, history.sinceReset(accounts));
             if (lastReset(accounts) != reset) {
@@ -143,7 +147,10 @@ class DeadLetterClock {
                     .findFirst();
         }
 
-        /** The number of the latest event of a message that was received and is still there; 0 if there is none. */
+        /**
+         * The latest event number among the messages that were received and are still in the queue; 0 if there are
+         * none.
+         */
         private long latestDelivery() {
             return pending()
                     .filter(copy -> copy.last().type() != EventType.SENT)
@@ -181,7 +188,8 @@ class DeadLetterClock {
                         read();
                         return deadLetter().isPresent() || inFlight().findAny().isEmpty();
                     })
-                    .thenCompose(settled -> settled || receives() > receives // a later delivery gets its time too
+                    .thenCompose(settled -> settled || receives() > receives // a newer delivery gets its own processing
+                            // time
                             ? CompletableFuture.completedFuture(null)
                             : endVisibilityTimeouts())
                     .thenCompose(advanced -> nextDelivery());
@@ -226,7 +234,8 @@ class DeadLetterClock {
                             copy.last().number() >= goneBefore && copy.last().type() != EventType.DEAD_LETTERED)
                     .toList();
             if (gone.isEmpty()) {
-                return CheckFailedException.timeout(expected + "none arrived" + FailureTexts.within(maxWait) + ".", accounts);
+                return CheckFailedException.timeout(
+                        expected + "none arrived" + FailureTexts.within(maxWait) + ".", accounts);
             }
             boolean deleted = gone.stream().allMatch(copy -> copy.last().type() == EventType.DELETED);
             String why = deleted ? "the consumer deleted " + (gone.size() == 1 ? "it" : "them all") : "none is left";

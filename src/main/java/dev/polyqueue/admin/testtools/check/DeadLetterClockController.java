@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lets the retries of a message that its consumer cannot process pass quickly. */
+/** Fast-forwards through the redeliveries of a message that its consumer cannot process. */
 @Tag(name = "Clock")
 @RestController
 @ConditionalOnTestTools
@@ -43,8 +43,8 @@ class DeadLetterClockController {
      * @param queue the queue that the message is received from, named as for events
      * @param consumerGroup the only consumer group to watch
      * @param maxWait the longest time to wait for each delivery; {@code 10s} by default
-     * @param processingTime how long the consumer gets to delete the message, in real time; {@code 1500ms} by default, because
-     *     frameworks collect deletions for up to a second
+     * @param processingTime how long the consumer gets to delete the message, in real time; {@code 1500ms} by default,
+     *     because frameworks collect deletions for up to a second
      */
     record UntilDeadLettered(
             @Nullable String queue,
@@ -53,15 +53,16 @@ class DeadLetterClockController {
             @Nullable String processingTime) {}
 
     /**
-     * @param deliveries how often the message was received before
+     * @param deliveries how often the message was received before it was dead-lettered
      * @param event its {@code deadLettered} event
      */
     record DeadLettered(int deliveries, EventView event) {}
 
     /**
-     * Advances the clock until a message is dead-lettered. Waits for a delivery, gives the consumer time to delete the
-     * message unless it releases it, advances the clock to the end of the visibility timeout, and repeats that. The
-     * message may be sent, received and even dead-lettered before the call, unless another was sent after that.
+     * Advances the clock until a message is dead-lettered. Repeats three steps: waits for a delivery, gives the
+     * consumer time to delete or release the message, and advances the clock to the end of the visibility timeout. The
+     * message may have been sent, received and even dead-lettered before the call, unless another message was sent
+     * after that.
      */
     @PostMapping("/advance-until-dead-lettered")
     @ApiResponse(

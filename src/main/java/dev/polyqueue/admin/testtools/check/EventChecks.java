@@ -25,7 +25,7 @@ class EventChecks {
     private final History history;
     private final SourceFinder finder;
     private final CountedWait countedWait;
-    private final WrongAccount wrongAccount;
+    private final WrongAccountDetector wrongAccount;
     private final MessageTexts texts;
     private final Executor executor;
 
@@ -33,7 +33,7 @@ class EventChecks {
             History history,
             SourceFinder finder,
             CountedWait countedWait,
-            WrongAccount wrongAccount,
+            WrongAccountDetector wrongAccount,
             MessageTexts texts,
             Executor testToolsExecutor) {
         this.history = history;
@@ -44,14 +44,14 @@ class EventChecks {
         this.executor = testToolsExecutor;
     }
 
-    /** @param cursor the number up to which events were examined */
+    /** @param cursor the event number up to which the history was examined */
     record Found(List<MessageEvent> events, long cursor) {}
 
     /**
-     * Completes with the selected events once they are as many as expected. Fails with {@link CheckFailedException} if they are not, or if
-     * the check could not have failed.
+     * Completes with the selected events once their count is as expected. Fails with {@link CheckFailedException} if it
+     * is not, or if the check is meaningless because it could never fail.
      *
-     * @param after the number of the last event that does not count; null for the last reset
+     * @param after the event number after which to count; null for the last reset
      */
     CompletableFuture<Found> check(
             Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
@@ -72,7 +72,7 @@ class EventChecks {
         private final ExpectedCount expected;
         private final List<MessageEvent> selected = new ArrayList<>();
 
-        /** Whether the queue or the topic has had any event, so that it is known even if it was deleted since. */
+        /** Whether the queue or topic has had any event. If so, it counts as known even if it was deleted since. */
         private boolean sourceHasEvents;
 
         Check(Set<String> accounts, EventCursor cursor, EventFilter filter, ExpectedCount expected) {
@@ -122,7 +122,8 @@ class EventChecks {
                 String text = new EventExplanation(filter, sources, expected, texts).of(selected, cursor.all());
                 throw selected.size() > expected.count()
                         ? CheckFailedException.conflict("UnexpectedEvent", text, accounts)
-                        : CheckFailedException.timeout(cursor.isIncomplete() ? text + "\n" + INCOMPLETE : text, accounts);
+                        : CheckFailedException.timeout(
+                                cursor.isIncomplete() ? text + "\n" + INCOMPLETE : text, accounts);
             }
             if (expected.isExact() && cursor.isIncomplete()) {
                 String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;

@@ -20,7 +20,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of a check of events that has failed: what was expected, what came close, and what became of the messages. */
+/**
+ * Builds the failure message of an event check: what was expected, what came close, and what became of the messages.
+ */
 final class EventExplanation {
 
     private static final int MAX_NEAR_MISSES = 3;
@@ -35,7 +37,7 @@ final class EventExplanation {
     /** The queues that the filter selects. */
     private final Set<QueueKey> queues;
 
-    /** @param sources those that the filter selects now */
+    /** @param sources the sources that the filter currently selects */
     EventExplanation(EventFilter filter, List<EventSource> sources, ExpectedCount expected, MessageTexts texts) {
         this.filter = filter;
         this.queues = sources.stream()
@@ -48,7 +50,7 @@ final class EventExplanation {
 
     /**
      * @param found the events that the filter selects
-     * @param all the events of the accounts that the check is about
+     * @param all all events of the checked accounts
      */
     String of(List<MessageEvent> found, List<MessageEvent> all) {
         List<MessageEvent> latestFirst = new ArrayList<>(all.subList(Math.max(0, all.size() - MAX_EVENTS), all.size()));
@@ -65,7 +67,7 @@ final class EventExplanation {
             shown.forEach(event -> text.append(
                     "\n- " + texts.message(event) + " has " + FailureTexts.list(filter.differences(event)) + "."));
         }
-        String states = texts.states(telling(latestFirst, shown, found.size() < expected.count()));
+        String states = texts.states(relevantCopies(latestFirst, shown, found.size() < expected.count()));
         if (!states.isEmpty()) {
             text.append("\nWhat became of the messages:").append(states);
         } else if (all.isEmpty()) {
@@ -74,7 +76,7 @@ final class EventExplanation {
         return text.toString();
     }
 
-    /** Events of the right kind but of other messages, each with other differences. */
+    /** Finds events with the right type and source but the wrong message, one for each distinct set of differences. */
     private List<MessageEvent> nearMisses(List<MessageEvent> events) {
         Set<List<String>> seen = new HashSet<>();
         return events.stream()
@@ -87,8 +89,11 @@ final class EventExplanation {
                 .toList();
     }
 
-    /** The messages of which there is more to say than the events that are shown, the likeliest cause first. */
-    private List<MessageCopy> telling(List<MessageEvent> events, List<MessageEvent> shown, boolean tooFew) {
+    /**
+     * Picks the messages whose state adds something to the events already shown, the likeliest cause of the failure
+     * first.
+     */
+    private List<MessageCopy> relevantCopies(List<MessageEvent> events, List<MessageEvent> shown, boolean tooFew) {
         return Stream.concat(tooFew ? skipped(events) : Stream.empty(), MessageCopy.of(events).stream())
                 .filter(copy -> shown.stream()
                         .noneMatch(event -> event.type() == EventType.SENT
@@ -99,7 +104,10 @@ final class EventExplanation {
                 .toList();
     }
 
-    /** The messages that were not given to the subscriptions that the check is about, or to those of its queues. */
+    /**
+     * Finds the messages that were skipped by the checked subscriptions, or by subscriptions that feed the checked
+     * queues.
+     */
     private Stream<MessageCopy> skipped(List<MessageEvent> events) {
         return events.stream()
                 .filter(event -> event.type() == EventType.SKIPPED)
@@ -114,7 +122,7 @@ final class EventExplanation {
         return queues.contains(topic.queueOf(subscription));
     }
 
-    /** Whether the check is about a source, or about a queue that gets its messages from there. */
+    /** Whether the check covers the source, or a queue that the source feeds. */
     private boolean concerns(EventSource source) {
         return filter.selectsSource(source)
                 || source instanceof InTopic in
@@ -123,7 +131,7 @@ final class EventExplanation {
     }
 
     private int rank(MessageCopy copy) {
-        // In the check of a queue, a successful push says less than what became of the message there
+        // In a queue check, the message's state in the queue says more than the push that put it there.
         boolean isCause =
                 copy.last().type() == EventType.PUSHED ? filter.selectsSource(copy.source()) : concerns(copy.source());
         if (isCause && filter.selectsMessage(copy.last())) {

@@ -22,19 +22,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which events a request is about. An event must meet all criteria. */
+/** Selects events by the parameters of a request. An event must meet all criteria. */
 final class EventFilter {
 
     private static final String FIELD = "body.";
     private static final String ATTRIBUTE = "attribute.";
 
-    /** What other tools write for a path, such as {@code $.items[0]}, and what is no path at all. */
+    /** Matches an empty path, and path syntax from other tools, such as {@code $.items[0]}. */
     private static final Pattern FOREIGN_PATH = Pattern.compile("^\\$?(\\.|$)|\\[[0-9*]+]");
 
     /**
-     * A parameter of the request that is about the message.
+     * A condition on the message, from one request parameter.
      *
-     * @param actual finds the values that an event has instead; the most telling one first
+     * @param actual returns the event's actual values for a failure message, the most informative first
      */
     private record Criterion(
             String name, String expected, Predicate<MessageEvent> test, Function<MessageEvent, List<String>> actual) {
@@ -53,14 +53,14 @@ final class EventFilter {
     private final Set<EventType> types = EnumSet.noneOf(EventType.class);
     private final List<Criterion> criteria = new ArrayList<>();
 
-    /** A message may have many events, and its body is costly to decode. */
+    /** Cached, because a message may have many events and its body is expensive to decode. */
     private final Map<TracedMessage, List<String>> differences = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
-     * Reads the criteria among the parameters of a request.
+     * Reads the criteria from a request's parameters.
      *
-     * @param others names of parameters that are no criteria
-     * @throws InvalidRequestException if one is unknown, or no event could meet them
+     * @param others the names of parameters that are not criteria
+     * @throws InvalidRequestException if a parameter is unknown, or no event could meet the criteria
      */
     EventFilter(Map<String, String> parameters, Set<String> others, SourceNames names) {
         this.names = names;
@@ -83,9 +83,10 @@ final class EventFilter {
         return possible.stream()
                 .filter(type -> type.label().equals(label))
                 .findFirst()
-                .orElseThrow(() -> new InvalidRequestException(whose + " no events of type " + label + ". The types are "
-                        + FailureTexts.list(
-                                possible.stream().map(EventType::label).toList())));
+                .orElseThrow(
+                        () -> new InvalidRequestException(whose + " no events of type " + label + ". The types are "
+                                + FailureTexts.list(
+                                        possible.stream().map(EventType::label).toList())));
     }
 
     private Criterion criterion(String name, String expected) {
@@ -110,7 +111,8 @@ final class EventFilter {
         if (name.startsWith(FIELD)) {
             String path = name.substring(FIELD.length());
             if (FOREIGN_PATH.matcher(path).find()) {
-                throw new InvalidRequestException("Write the path of a field like items.0.price, not like \"" + path + '"');
+                throw new InvalidRequestException(
+                        "Write the path of a field like items.0.price, not like \"" + path + '"');
             }
             return event -> inBody(event, body -> MessageBodies.fields(body, path));
         }
@@ -145,7 +147,7 @@ final class EventFilter {
         return selectsType(event) && selectsSource(event.source()) && selectsMessage(event);
     }
 
-    /** An event that it selects, without the subscriptions that it does not. */
+    /** Removes the unselected subscriptions from a selected event. */
     MessageEvent narrow(MessageEvent event) {
         return sources.narrow(event, names);
     }
@@ -166,7 +168,7 @@ final class EventFilter {
         return criteria.isEmpty() || differences(event).isEmpty();
     }
 
-    /** What the message of an event has instead of what is expected, such as "body.id=41" or "no attribute.color". */
+    /** Describes how the event's message differs from the criteria, such as "body.id=41" or "no attribute.color". */
     List<String> differences(MessageEvent event) {
         return differences.computeIfAbsent(
                 event.message(),
@@ -177,12 +179,12 @@ final class EventFilter {
                         .toList());
     }
 
-    /** Such as "event" or "sent event". */
+    /** Names the selected events, such as "event" or "sent event". */
     String noun() {
         return (types.stream().map(EventType::label).collect(Collectors.joining(" or ")) + " event").strip();
     }
 
-    /** Such as " in orders with body.id=42"; empty if it selects by type only. */
+    /** Describes the criteria, such as " in orders with body.id=42"; empty if it selects only by type. */
     String criteria() {
         List<String> expected = criteria.stream()
                 .map(criterion -> criterion.name + "=" + FailureTexts.excerpt(criterion.expected))

@@ -19,10 +19,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The events of some accounts as server-sent events, the past ones first. Reads the history only as fast as the client does. */
+/**
+ * Streams the events of some accounts as server-sent events, starting with past ones. Reads the history only as fast as
+ * the client reads the stream.
+ */
 final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>, AutoCloseable {
 
-    /** Keeps proxies from closing a quiet stream. Only a write shows that the client has left. */
+    /**
+     * Heartbeats keep proxies from closing an idle stream, and only a write reveals that the client has disconnected.
+     */
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
     private static final byte[] COMMENT = ":\n\n".getBytes(StandardCharsets.US_ASCII);
@@ -35,10 +40,10 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
     private final Runnable stopListening;
     private final Deque<MessageEvent> unsent = new ArrayDeque<>();
 
-    /** Completed by new events. At first it is complete, so that the response begins at once. */
-    private volatile CompletableFuture<Boolean> news = CompletableFuture.completedFuture(false);
+    /** Completed when new events arrive. It starts out completed, so that the response begins at once. */
+    private volatile CompletableFuture<Boolean> newEvents = CompletableFuture.completedFuture(false);
 
-    /** @param after the number of the last event that the client does not need; null to begin at the last reset */
+    /** @param after the event number after which to start; null to start at the last reset */
     EventStream(
             History history,
             Set<String> accounts,
@@ -50,21 +55,21 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
         this.filter = filter;
         this.view = view;
         this.executor = executor;
-        this.stopListening = history.listen(accounts, () -> news.complete(true));
+        this.stopListening = history.listen(accounts, () -> newEvents.complete(true));
     }
 
-    /** Completes with the next events, or with a comment if none is selected in time. */
+    /** Completes with the next events, or with a comment line as a heartbeat. */
     @Override
     public CompletableFuture<Optional<byte[]>> get() {
         CompletableFuture<Boolean> due = unsent.isEmpty()
-                ? news.completeOnTimeout(false, HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS)
+                ? newEvents.completeOnTimeout(false, HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS)
                 : CompletableFuture.completedFuture(true);
         return due.thenApplyAsync(ignored -> Optional.of(nextPart()), executor);
     }
 
     private byte[] nextPart() {
         if (unsent.isEmpty()) {
-            news = new CompletableFuture<>(); // before reading, so that no event is missed
+            newEvents = new CompletableFuture<>(); // before reading, so that no event is missed
             for (MessageEvent event : cursor.next()) {
                 if (filter.selects(event)) {
                     unsent.add(filter.narrow(event));

@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows what happened to messages, and waits for it. Never touches a message. */
+/** Shows what happened to messages, and waits for it. Never changes a message. */
 @Tag(name = "Events")
 @RestController
 @ConditionalOnTestTools
@@ -56,30 +56,31 @@ class EventsController {
     /**
      * The selected events.
      *
-     * @param cursor the value of {@code after} that selects later events only
+     * @param cursor the value of {@code after} that selects only later events
      */
     record Events(
             @Schema(implementation = EventView[].class) Iterable<EventView> events, String cursor) {}
 
     /**
-     * Shows what happened to messages. Returns the selected events since the last reset of the account. With
-     * {@code atLeast} it responds as soon as there are so many, past ones included. With {@code exactly} it then waits
-     * until the account is quiet, and counts again. A failed check says what came instead, and where the messages are
-     * now. An unknown queue, consumer group, topic or subscription is a failure, also of a list or a stream. With
-     * {@code Accept: text/event-stream}, it sends the events as they happen.
+     * Shows what happened to messages. Returns the selected events since the account's last reset. With
+     * {@code atLeast}, it responds as soon as there are that many, including past ones. With {@code exactly}, it then
+     * waits until the account is quiet and counts again. A failed check says what happened instead, and where the
+     * messages are now. An unknown queue, consumer group, topic or subscription fails the request, even a plain list or
+     * a stream. With {@code Accept: text/event-stream}, it streams the events as they happen.
      *
-     * <p>No request changes a message. The latest events are in memory, up to {@code POLYQUEUE_HISTORY_SIZE}.
+     * <p>This request never changes a message. The latest events are kept in memory, up to
+     * {@code POLYQUEUE_HISTORY_SIZE}.
      *
      * <p>Events can also be selected by a field of a JSON body, such as {@code body.customer.id=42}, and by a message
-     * attribute, such as {@code attribute.color=red}. Bodies match as they are, inside Base64, and inside the envelopes
-     * of SNS, MNS, CloudEvents and Celery.
+     * attribute, such as {@code attribute.color=red}. Bodies are matched as they are, inside Base64, and inside the
+     * envelopes of SNS, MNS, CloudEvents and Celery.
      *
-     * @param after cursor of an earlier response. Only later events count, whether before or after a reset
-     * @param atLeast how many events are expected at least; 1 if only {@code wait} is given
-     * @param exactly how many events are expected; 0 for none
-     * @param wait the longest time to wait for so many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
-     * @param settle how long {@code exactly} waits for the account to be quiet. The time starts again whenever a message
-     *     is received, until {@code wait} is over once more
+     * @param after the cursor of an earlier response. Only later events count, regardless of resets
+     * @param atLeast the minimum number of events; 1 if only {@code wait} is given
+     * @param exactly the exact number of events; 0 for none
+     * @param wait the longest time to wait for that many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
+     * @param settle how long {@code exactly} waits for the account to become quiet. The time restarts whenever a
+     *     message is received, for at most another {@code wait}
      */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @ApiResponse(
@@ -107,8 +108,8 @@ class EventsController {
                 .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
     }
 
-    /** Sends the selected events as they happen, the past ones first. */
-    @Hidden // described with findEvents, because OpenAPI has one operation for a path and method
+    /** Streams the selected events as they happen, starting with past ones. */
+    @Hidden // documented with findEvents: OpenAPI allows one operation per path and method
     @GetMapping(produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     void stream(
             TestAccounts accounts,
@@ -123,7 +124,7 @@ class EventsController {
             finder.requireNow(accounts.names(), filter.sources(), 409);
         }
         response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
-        response.setHeader("X-Accel-Buffering", "no"); // else nginx holds the events back
+        response.setHeader("X-Accel-Buffering", "no"); // otherwise nginx buffers the events
         EventStream events = new EventStream(
                 history,
                 accounts.names(),
@@ -134,7 +135,7 @@ class EventsController {
         StreamedResponse.begin(request, events, events::close);
     }
 
-    /** Each view has a copy of the body, so it is created only when it is written. */
+    /** Creates the views lazily while the response is written, because each holds a copy of the body. */
     private Iterable<EventView> views(List<MessageEvent> events) {
         return () -> events.stream().map(event -> EventView.of(event, names)).iterator();
     }

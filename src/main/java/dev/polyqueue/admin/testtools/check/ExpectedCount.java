@@ -10,29 +10,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * How many events or requests a check expects.
  *
- * @param isExact whether more are a failure too
- * @param maxWait how long to wait for so many
- * @param settle how long an exact check then waits for the account to be quiet, from the last receive of a message
+ * @param isExact whether a higher count also fails
+ * @param maxWait how long to wait for the count
+ * @param settle how long an exact check then waits for the account to become quiet, counted from the last receive
  */
 record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration settle) {
 
-    /** The default of the parameter {@code settle}. */
+    /** The default of the {@code settle} parameter. */
     static final String SETTLE = "3s";
 
     /** The parameters that all checks have, besides their criteria. */
     static final Set<String> PARAMETERS = Set.of("account", "after", "atLeast", "exactly", "wait", "settle");
 
     /**
-     * Reads the parameters of a request. Without a count, a wait is for at least one, and no wait is a plain list.
+     * Reads the parameters of a request. Without a count, a request with a wait expects at least one match, and a
+     * request without a wait just lists the matches.
      *
-     * @throws InvalidRequestException if they do not fit together
+     * @throws InvalidRequestException if the parameters contradict each other
      */
     static ExpectedCount of(@Nullable Integer atLeast, @Nullable Integer exactly, String wait, String settle) {
         if (atLeast != null && exactly != null) {
             throw new InvalidRequestException("Give either atLeast or exactly, not both");
         }
         if (atLeast != null && atLeast < 1) {
-            throw new InvalidRequestException("atLeast must be 1 or more, or the check cannot fail. For none, use exactly=0");
+            throw new InvalidRequestException(
+                    "atLeast must be 1 or more, or the check cannot fail. For none, use exactly=0");
         }
         if (exactly != null && exactly < 0) {
             throw new InvalidRequestException("exactly must be 0 or more, not " + exactly);
@@ -52,11 +54,11 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     }
 
     /**
-     * The first sentence of a failure, without its last punctuation mark: "Expected at least 2 sent events in orders within 10 s,
-     * but found 1".
+     * The first sentence of a failure message, without its full stop: "Expected at least 2 sent events in orders within
+     * 10 s, but found 1".
      *
      * @param noun in the singular, such as "sent event"
-     * @param criteria empty, or such as " in orders"
+     * @param criteria such as " in orders"; may be empty
      */
     String notMet(String noun, String criteria, int found) {
         return "Expected "

@@ -25,12 +25,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
-/** Checks that faults have hit, and says why they have not. */
+/** Checks that faults have hit requests, and explains why if they have not. */
 @Service
 @ConditionalOnTestTools
 class FaultChecks {
 
-    /** Of faults, and of the kinds of requests that came instead. */
+    /** The most faults, or kinds of requests, that a failure message lists. */
     private static final int MAX_LISTED = 5;
 
     private static final Duration SETTLE = Durations.wait(ExpectedCount.SETTLE);
@@ -62,7 +62,10 @@ class FaultChecks {
                 "There is no fault " + id + " in " + FailureTexts.accounts(accounts) + ". A reset removes all faults");
     }
 
-    /** Completes when a fault has hit so many requests and these are over. Fails with {@link CheckFailedException} if they are not in time. */
+    /**
+     * Completes when the fault has hit the given number of requests and they have ended. Fails with
+     * {@link CheckFailedException} if that does not happen in time.
+     */
     CompletableFuture<Fault> awaitHits(Set<String> accounts, String id, int hits, Duration wait) {
         Fault fault = faults.find(accounts, id).orElseThrow(() -> unknown(accounts, id));
         Integer times = fault.request().times();
@@ -92,8 +95,9 @@ class FaultChecks {
     }
 
     /**
-     * Fails with {@link CheckFailedException} if a fault that is not left to chance has hit nothing. Consumers finish first, or the
-     * outcome would depend on whether their last request comes just before the end of the test or just after it.
+     * Fails with {@link CheckFailedException} if a fault with {@code times} has hit no request. Waits for consumers to
+     * finish first; otherwise the outcome would depend on whether their last request comes just before or just after
+     * the end of the test.
      */
     CompletableFuture<Void> verify(Set<String> accounts) {
         BooleanSupplier isDecided = () -> withoutHits(accounts).stream().allMatch(Fault::isOver);
@@ -128,7 +132,7 @@ class FaultChecks {
         });
     }
 
-    /** Sentences on why a fault has not hit more requests. */
+    /** Explains why a fault has not hit more requests. */
     private CompletableFuture<String> reason(Set<String> accounts, Fault fault) {
         String queue = fault.request().queue();
         String topic = fault.request().topic();
@@ -157,10 +161,10 @@ class FaultChecks {
                 .filter(request ->
                         request.number() > fault.addedAfter() && !fault.id().equals(request.fault()))
                 .toList();
-        Optional<String> spared =
-                latest(since, request -> matches(fault, request)).map(request -> whySpared(accounts, fault, request));
-        if (spared.isPresent()) {
-            return spared.get();
+        Optional<String> whyNot =
+                latest(since, request -> matches(fault, request)).map(request -> whyNotHit(accounts, fault, request));
+        if (whyNot.isPresent()) {
+            return whyNot.get();
         }
         String instead = since.isEmpty()
                 ? "No " + (fault.hits() == 0 ? "" : "other ") + "request has come since it was added."
@@ -179,8 +183,8 @@ class FaultChecks {
         return requests.stream().filter(condition).reduce((earlier, later) -> later);
     }
 
-    /** For a request that has the action and the queue of a fault, and was answered after that was added. */
-    private static String whySpared(Set<String> accounts, Fault fault, RequestView request) {
+    /** Explains why a fault did not hit a matching request that was answered after the fault was added. */
+    private static String whyNotHit(Set<String> accounts, Fault fault, RequestView request) {
         String came = request.subject() + " came";
         if (request.fault() != null && !fault.effect().isForMessages()) {
             return came + ", but fault " + request.fault() + " hit it first.";
@@ -202,7 +206,7 @@ class FaultChecks {
                 : request.subject() + " had begun before it was added: add the fault first.";
     }
 
-    /** Such as "SendMessage on orders and ReceiveMessage on orders (3 times)". */
+    /** Summarizes requests, as in "SendMessage on orders and ReceiveMessage on orders (3 times)". */
     private static String kinds(List<RequestView> requests) {
         Map<String, Long> counts = requests.stream()
                 .collect(Collectors.groupingBy(

@@ -54,9 +54,9 @@ class FaultsController {
     }
 
     /**
-     * A fault in a response.
+     * A fault and its hit counts.
      *
-     * @param remaining how many more requests it will hit; absent if that is left to chance
+     * @param remaining how many more requests it will hit; absent for a fault with a probability
      * @param hits how many requests it has hit
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -74,12 +74,12 @@ class FaultsController {
     record FaultList(List<FaultView> faults) {}
 
     /**
-     * Makes requests fail. Applies to the next requests of the account, to any of the three APIs that have the action
-     * and the error. If several faults match a request, the one that was added first applies. A fault for
-     * receives also hits those that already wait for messages.
+     * Injects a fault. It applies to the account's next requests, in every API that has the given action and error. If
+     * several faults match a request, the oldest one applies. A fault for receives also hits long polls that are
+     * already waiting.
      *
-     * <p>Exactly one of {@code error}, {@code drop}, {@code duplicate} and {@code reorder} says what happens, or only
-     * {@code delay}.
+     * <p>Specify exactly one of {@code error}, {@code drop}, {@code duplicate} and {@code reorder}, with an optional
+     * {@code delay}, or only a {@code delay}.
      */
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
@@ -99,10 +99,11 @@ class FaultsController {
     }
 
     /**
-     * Shows a fault, or waits for it to hit. With {@code hits} or {@code wait} it responds as soon as the fault has hit so
-     * many requests, past ones included, and these have been answered. A failed check says which requests came instead.
+     * Shows a fault, or waits for it to hit. With {@code hits} or {@code wait}, it responds as soon as the fault has
+     * hit that many requests, including past ones, and they have been answered. A failed check says which requests came
+     * instead.
      *
-     * @param id ID from {@code addFault}
+     * @param id the ID from {@code addFault}
      * @param hits how many requests it is expected to hit; 1 if only {@code wait} is given
      * @param wait the longest time to wait, such as {@code 5s} or {@code 200ms}, up to 10 minutes
      */
@@ -133,9 +134,9 @@ class FaultsController {
     }
 
     /**
-     * Checks that every fault has hit. Fails if one with {@code times} has hit no request since the last reset, even if it
-     * has expired since: its test has not tested what it was written for. Faults that were removed do not count.
-     * Before it fails, it waits until the account is quiet, as an exact check does.
+     * Checks that every fault has hit a request. Fails if a fault with {@code times} has hit none since the last reset,
+     * even if it has expired, because its test then did not exercise the failure. Removed faults do not count. Before
+     * failing, it waits until the account is quiet, as an exact check does.
      */
     @PostMapping("/verify")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -148,7 +149,7 @@ class FaultsController {
         return checks.verify(accounts.names());
     }
 
-    /** Ends all faults. */
+    /** Removes all faults. */
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void removeFaults(TestAccounts accounts) {
@@ -156,9 +157,9 @@ class FaultsController {
     }
 
     /**
-     * Ends a fault.
+     * Removes a fault.
      *
-     * @param id ID from {@code addFault}
+     * @param id the ID from {@code addFault}
      */
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)

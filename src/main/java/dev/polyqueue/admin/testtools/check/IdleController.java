@@ -43,7 +43,7 @@ class IdleController {
     private final History history;
     private final SourceFinder finder;
     private final Waits waits;
-    private final WrongAccount wrongAccount;
+    private final WrongAccountDetector wrongAccount;
     private final MessageTexts texts;
     private final Reports reports;
 
@@ -52,7 +52,7 @@ class IdleController {
             History history,
             SourceFinder finder,
             Waits waits,
-            WrongAccount wrongAccount,
+            WrongAccountDetector wrongAccount,
             MessageTexts texts,
             Reports reports) {
         this.messages = messages;
@@ -64,7 +64,7 @@ class IdleController {
         this.reports = reports;
     }
 
-    /** How many messages are left, in all selected consumer groups. Dead letters do not count. */
+    /** The number of messages left in the selected consumer groups, not counting dead letters. */
     record Left(long visible, long inFlight, long delayed) {
 
         Left plus(MessageCounts more) {
@@ -76,7 +76,7 @@ class IdleController {
         }
     }
 
-    /** The response if messages are left when the wait is over. */
+    /** The response if messages are still left when the wait ends. */
     record NotIdle(String code, String message, int status, Left messages) {}
 
     /**

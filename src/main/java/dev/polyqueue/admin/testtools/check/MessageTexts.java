@@ -20,12 +20,12 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Says in words what happened to messages and where they are now. */
+/** Describes message events and states for failure messages. */
 @Component
 @ConditionalOnTestTools
 final class MessageTexts {
 
-    /** How many lines a list in a text has at most. */
+    /** The most lines in one list of a failure message. */
     static final int MAX_LINES = 5;
 
     private final SourceNames names;
@@ -36,10 +36,10 @@ final class MessageTexts {
         this.clocks = clocks;
     }
 
-    /** A line for each of the first messages, each after a line break. Those that fared alike share one. */
+    /** Describes the states of the first few messages, each on a new line. Messages in the same state share a line. */
     String states(List<MessageCopy> copies) {
-        Map<Object, List<MessageCopy>> alike =
-                copies.stream().collect(Collectors.groupingBy(this::likeness, LinkedHashMap::new, Collectors.toList()));
+        Map<Object, List<MessageCopy>> alike = copies.stream()
+                .collect(Collectors.groupingBy(this::groupingKey, LinkedHashMap::new, Collectors.toList()));
         return alike.values().stream()
                 .limit(MAX_LINES)
                 .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
@@ -49,16 +49,16 @@ final class MessageTexts {
                 .collect(Collectors.joining());
     }
 
-    private Object likeness(MessageCopy copy) {
+    private Object groupingKey(MessageCopy copy) {
         return List.of(copy.source().identity(), copy.last().type(), copy.receives(), isHidden(copy));
     }
 
-    /** Such as "Message 7 {"id": "42"}". */
+    /** Names the event's message, as in "Message 7 {"id": "42"}". */
     String message(MessageEvent event) {
         return (event.type() == EventType.CONFIRMATION_FAILED ? "A confirmation" : "Message") + idAndBody(event);
     }
 
-    /** Such as "12:00:01.250 sent in orders: 7 {"id": "42"}", in UTC. */
+    /** Describes an event with its time in UTC, as in "12:00:01.250 sent in orders: 7 {"id": "42"}". */
     String event(MessageEvent event) {
         String time = DateTimeFormatter.ofPattern("HH:mm:ss.SSS")
                 .format(Instant.ofEpochMilli(event.time()).atOffset(ZoneOffset.UTC));
@@ -66,7 +66,7 @@ final class MessageTexts {
                 + reason(event);
     }
 
-    /** Such as " (the queue mails does not exist)"; empty if the event has no reason. */
+    /** Formats the event's reason, as in " (the queue mails does not exist)"; empty if it has none. */
     private String reason(MessageEvent event) {
         String reason = names.reason(event);
         return reason == null ? "" : " (" + reason + ")";
@@ -86,7 +86,10 @@ final class MessageTexts {
         return body.startsWith("{") || body.startsWith("[") ? body : '"' + body + '"';
     }
 
-    /** Such as "was received 1 time and never deleted; it is in flight in orders for another 29 s". */
+    /**
+     * Describes a message's state, as in "was received 1 time and never deleted; it is in flight in orders for another
+     * 29 s".
+     */
     private String state(MessageCopy copy) {
         MessageEvent last = copy.last();
         String where = names.label(copy.source());

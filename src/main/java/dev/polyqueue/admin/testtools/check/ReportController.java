@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Helps to understand a test that has failed for another reason than a check. */
+/** Reports on an account, to help diagnose a test that failed outside a check. */
 @Tag(name = "Events")
 @RestController
 @ConditionalOnTestTools
@@ -26,12 +26,12 @@ class ReportController {
         this.executor = testToolsExecutor;
     }
 
-    /** @param message several lines for people */
+    /** @param message human-readable text of several lines */
     record AccountReport(String message) {}
 
     /**
-     * Tells what has happened in an account. The text has the latest events and requests since the last reset, the
-     * messages that are left, and a link to the console.
+     * Reports what has happened in an account. The text lists the latest events and requests since the last reset and
+     * the remaining messages, and links to the console.
      */
     @GetMapping
     CompletableFuture<AccountReport> getReport(TestAccounts accounts, HttpServletRequest request) {

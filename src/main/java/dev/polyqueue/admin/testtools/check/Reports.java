@@ -15,7 +15,7 @@ import java.util.StringJoiner;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** What an account has been through, for the author of a test that has failed. */
+/** Summarizes an account's recent activity for the author of a failed test. */
 @Component
 @ConditionalOnTestTools
 final class Reports {
@@ -24,14 +24,14 @@ final class Reports {
 
     private final History history;
     private final RequestJournal journal;
-    private final WrongAccount wrongAccount;
+    private final WrongAccountDetector wrongAccount;
     private final MessageTexts texts;
     private final boolean hasConsole;
 
     Reports(
             History history,
             RequestJournal journal,
-            WrongAccount wrongAccount,
+            WrongAccountDetector wrongAccount,
             MessageTexts texts,
             ConsoleSettings console) {
         this.history = history;
@@ -41,12 +41,15 @@ final class Reports {
         this.hasConsole = console.isOn();
     }
 
-    /** The address under which a client has reached this server, without a slash at the end. */
+    /** The URL at which the client reached this server, without a trailing slash. */
     static String serverUrl(HttpServletRequest request) {
         return ServletUriComponentsBuilder.fromContextPath(request).toUriString();
     }
 
-    /** The latest events since the reset and the messages that are left, {@linkplain #complete completed}. */
+    /**
+     * Lists the latest events since the reset and the remaining messages, followed by the context from
+     * {@link #complete}.
+     */
     String of(Set<String> accounts, String serverUrl) {
         List<MessageEvent> events = history.sinceReset(accounts);
         if (events.isEmpty()) {
@@ -64,7 +67,10 @@ final class Reports {
         return complete(text + (left.isEmpty() ? "" : "\nMessages that are left:" + left), accounts, serverUrl);
     }
 
-    /** Adds to a text whether the application seems to use another account, the latest requests, and a link to the console. */
+    /**
+     * Appends context to a failure message: a hint if the application seems to use another account, the latest
+     * requests, and a console link.
+     */
     String complete(String text, Set<String> accounts, String serverUrl) {
         StringJoiner lines = new StringJoiner("\n").add(text);
         wrongAccount.hint(accounts).ifPresent(lines::add);

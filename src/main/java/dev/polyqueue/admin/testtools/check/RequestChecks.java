@@ -34,7 +34,7 @@ class RequestChecks {
     private final CountedWait countedWait;
     private final SourceFinder finder;
     private final SourceNames names;
-    private final WrongAccount wrongAccount;
+    private final WrongAccountDetector wrongAccount;
     private final Executor executor;
 
     RequestChecks(
@@ -44,7 +44,7 @@ class RequestChecks {
             CountedWait countedWait,
             SourceFinder finder,
             SourceNames names,
-            WrongAccount wrongAccount,
+            WrongAccountDetector wrongAccount,
             Executor testToolsExecutor) {
         this.history = history;
         this.journal = journal;
@@ -57,10 +57,10 @@ class RequestChecks {
     }
 
     /**
-     * Completes with the selected requests once they are as many as expected. Fails with {@link CheckFailedException} if they are not,
-     * or if the check could not have failed.
+     * Completes with the selected requests once their count is as expected. Fails with {@link CheckFailedException} if
+     * it is not, or if the check is meaningless because it could never fail.
      *
-     * @param after the number of the last request that does not count; null for the last reset
+     * @param after the request number after which to count; null for the last reset
      */
     CompletableFuture<Selection> check(
             Set<String> accounts, @Nullable Long after, RequestFilter filter, ExpectedCount expected) {
@@ -73,7 +73,7 @@ class RequestChecks {
                         known -> verdict(accounts, journal.select(accounts, after), filter, expected), executor);
     }
 
-    /** Reads only what is new each time, because every request to the APIs needs the lock of the journal. */
+    /** Counts incrementally, to hold the journal's lock only briefly, because every API request needs it. */
     private final class Counter implements IntSupplier {
 
         private final Set<String> accounts;
@@ -115,7 +115,10 @@ class RequestChecks {
         }
     }
 
-    /** A queue that a request has named is known even if it does not exist: a test may be about just that. */
+    /**
+     * Checks that the filter's queue or topic is known. A name that a request has used counts as known even if no such
+     * queue exists, because a test may check exactly that.
+     */
     private CompletableFuture<?> checkSource(Set<String> accounts, RequestFilter filter, ExpectedCount expected) {
         String name = filter.source().name();
         if (name == null) {
@@ -131,7 +134,7 @@ class RequestChecks {
                 ? finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
                 : finder.find(accounts, filter.source());
         return found.exceptionallyCompose(failure -> EngineException.causeOf(failure) instanceof InvalidRequestException
-                        ? CompletableFuture.completedFuture(List.of()) // the journal does not tell namesakes apart
+                        ? CompletableFuture.completedFuture(List.of()) // the journal goes by name alone
                         : CompletableFuture.failedFuture(failure))
                 .thenAccept(sources -> {
                     if (!sources.isEmpty()) {
@@ -162,7 +165,7 @@ class RequestChecks {
                 throw CheckFailedException.conflict("UnexpectedRequest", text + ":" + lines(selected), accounts);
             }
             List<RequestView> close = all.requests().stream()
-                    .filter(request -> filter.comesClose(request) && !filter.selects(request))
+                    .filter(request -> filter.isNearMiss(request) && !filter.selects(request))
                     .toList();
             text += close.isEmpty() ? "." : ". Instead:" + lines(close);
             throw CheckFailedException.timeout(all.incomplete() ? text + "\n" + INCOMPLETE : text, accounts);

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which requests a check is about. */
+/** Selects journal entries by the parameters of a check. */
 final class RequestFilter {
 
     static final Set<String> PARAMETERS = Set.of("action", "queue", "topic", "outcome", "fault", "error");
@@ -34,7 +34,7 @@ final class RequestFilter {
     private final @Nullable String fault;
     private final @Nullable String error;
 
-    /** The codes that the APIs have for {@link #error}. SQS has two names for most of its errors. */
+    /** The wire codes that the APIs use for {@link #error}. SQS has two names for most of its errors. */
     private final Set<String> errorCodes;
 
     /**
@@ -62,7 +62,8 @@ final class RequestFilter {
             throw new InvalidRequestException("fault must be the ID of a fault, true or false, not " + fault);
         }
         if (error != null && outcome != null && outcome != Outcome.FAILED) {
-            throw new InvalidRequestException("Only a request that failed has an error, not one that " + ending(outcome));
+            throw new InvalidRequestException(
+                    "Only a request that failed has an error, not one that " + ending(outcome));
         }
         List<ActionCatalog> candidates = action == null || action.equals(RequestJournal.UNKNOWN_ACTION)
                 ? apis.catalogs()
@@ -76,8 +77,8 @@ final class RequestFilter {
                 : Stream.of(Outcome.values())
                         .filter(each -> each.label().equals(label))
                         .findFirst()
-                        .orElseThrow(
-                                () -> new InvalidRequestException("outcome must be succeeded, failed or dropped, not " + label));
+                        .orElseThrow(() -> new InvalidRequestException(
+                                "outcome must be succeeded, failed or dropped, not " + label));
     }
 
     private Set<String> errorCodes(String name, List<ActionCatalog> candidates) {
@@ -87,12 +88,12 @@ final class RequestFilter {
                 .collect(Collectors.toSet());
     }
 
-    /** The queue or the topic. */
+    /** The filter for the queue or topic. */
     SourceFilter source() {
         return new SourceFilter(queue, null, topic, null, null);
     }
 
-    /** The ID of the fault, if it selects by one. */
+    /** The fault ID that it selects by; null if there is none. */
     @Nullable
     String faultId() {
         return "true".equals(fault) || "false".equals(fault) ? null : fault;
@@ -112,7 +113,7 @@ final class RequestFilter {
         return action == null || apis.catalog(request.dialect()).covers(action, request.action());
     }
 
-    /** Whether it can select a request to an API. */
+    /** Whether the API has the selected action. */
     boolean hasActionOf(Dialect api) {
         return action == null
                 || action.equals(RequestJournal.UNKNOWN_ACTION)
@@ -123,17 +124,23 @@ final class RequestFilter {
         return (queue == null || queue.equals(request.queue())) && (topic == null || topic.equals(request.topic()));
     }
 
-    /** Whether a request has the action, if there is one, and else the queue or the topic. */
-    boolean comesClose(RequestView request) {
+    /**
+     * Whether a request is a near miss: it has the selected action or, if no action is selected, the selected queue or
+     * topic.
+     */
+    boolean isNearMiss(RequestView request) {
         return action != null ? selectsAction(request) : source().name() != null && selectsSource(request);
     }
 
-    /** Such as "DeleteMessage request". */
+    /** Names the selected requests, such as "DeleteMessage request". */
     String noun() {
         return action == null ? "request" : action + " request";
     }
 
-    /** Such as " on orders that failed with AccessDenied"; empty if it selects by the action at most. */
+    /**
+     * Describes the criteria, such as " on orders that failed with AccessDenied"; empty if there are none besides the
+     * action.
+     */
     String criteria() {
         List<String> clauses = new ArrayList<>();
         if (error != null) {

@@ -38,25 +38,25 @@ class RequestsController {
     /**
      * The selected requests.
      *
-     * @param cursor the value of {@code after} that selects later requests and events only
+     * @param cursor the value of {@code after} that selects only later requests and events
      */
     record Requests(List<RequestView> requests, String cursor) {}
 
     /**
-     * Shows the requests to the queue APIs. Returns the selected ones that were answered since the last reset of the
-     * account, refused ones included. With {@code atLeast} it responds as soon as there are so many, past ones included.
-     * With {@code exactly} it then waits until the account is quiet, and counts again. A failed check says what came
-     * instead.
+     * Shows the requests to the queue APIs. Returns the selected requests that were answered since the account's last
+     * reset, including refused ones. With {@code atLeast}, it responds as soon as there are that many, including past
+     * ones. With {@code exactly}, it then waits until the account is quiet and counts again. A failed check says which
+     * requests came instead.
      *
-     * <p>The latest requests are in memory, without credentials, signatures, receipt handles and message bodies.
-     * Consecutive empty receives from a queue share one entry, and checks go by its {@code count}.
+     * <p>The latest requests are kept in memory, without credentials, signatures, receipt handles or message bodies.
+     * Consecutive empty receives from a queue share one entry, and checks use its {@code count}.
      *
-     * @param after cursor of an earlier response. Only later requests count, whether before or after a reset
-     * @param atLeast how many requests are expected at least; 1 if only {@code wait} is given
-     * @param exactly how many requests are expected; 0 for none
-     * @param wait the longest time to wait for so many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
-     * @param settle how long {@code exactly} waits for the account to be quiet. The time starts again whenever a message
-     *     is received, until {@code wait} is over once more
+     * @param after the cursor of an earlier response. Only later requests count, regardless of resets
+     * @param atLeast the minimum number of requests; 1 if only {@code wait} is given
+     * @param exactly the exact number of requests; 0 for none
+     * @param wait the longest time to wait for that many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
+     * @param settle how long {@code exactly} waits for the account to become quiet. The time restarts whenever a
+     *     message is received, for at most another {@code wait}
      */
     @GetMapping
     @ApiResponse(

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which queues or topics a request is about. Each part that is not null must fit; see {@link SourceNames}. */
+/** Selects queues or topics. Every component that is not null must match; see {@link SourceNames}. */
 record SourceFilter(
         @Nullable String queue,
         @Nullable String consumerGroup,
@@ -22,8 +22,9 @@ record SourceFilter(
 
     SourceFilter {
         if ((queue != null || consumerGroup != null) && (topic != null || subscription != null)) {
-            throw new InvalidRequestException("An event is either of a queue and its consumer groups, or of a topic and its"
-                    + " subscriptions. What a topic pushes to a queue is a sent event of that queue");
+            throw new InvalidRequestException(
+                    "An event is either of a queue and its consumer groups, or of a topic and its"
+                            + " subscriptions. What a topic pushes to a queue is a sent event of that queue");
         }
     }
 
@@ -58,7 +59,7 @@ record SourceFilter(
         return queue != null ? queue : topic;
     }
 
-    /** The same without a consumer group or a subscription. */
+    /** Returns a copy without the consumer group and subscription. */
     SourceFilter whole() {
         return new SourceFilter(queue, null, topic, null, region);
     }
@@ -74,20 +75,20 @@ record SourceFilter(
                                 && in.subscriptions().stream().anyMatch(each -> names.isNamed(in, each, subscription)));
     }
 
-    /** A {@code skipped} event for the subscription that this names. Any other event as it is. */
+    /** Limits a {@code skipped} event to the selected subscription. Other events are returned unchanged. */
     MessageEvent narrow(MessageEvent event, SourceNames names) {
         return subscription != null && event.source() instanceof InTopic in
                 ? event.narrowedTo(each -> names.isNamed(in, each, subscription))
                 : event;
     }
 
-    /** Such as " in orders for consumer group billing"; empty if it selects everything. */
+    /** Describes the filter, such as " in orders for consumer group billing"; empty if it selects everything. */
     @Override
     public String toString() {
         return after("in");
     }
 
-    /** The same with another word before the name of the queue, such as "from". */
+    /** Like {@link #toString}, with another preposition before the queue name, such as "from". */
     String after(String preposition) {
         return part(" " + preposition + " ", queue)
                 + part(" in topic ", topic)

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Finds the queues and topics that a check names, or says why there are none. */
+/** Finds the queues and topics that a check names, or explains why there are none. */
 @Component
 @ConditionalOnTestTools
 final class SourceFinder {
@@ -42,7 +42,7 @@ final class SourceFinder {
     private final Set<String> defaultAccounts;
     private final Executor executor;
 
-    /** @param accountExecutor runs what blocks for the database */
+    /** @param accountExecutor runs the blocking database calls */
     SourceFinder(
             QueueService queues,
             TopicService topics,
@@ -59,8 +59,9 @@ final class SourceFinder {
     }
 
     /**
-     * What a filter selects now, one source for each consumer group or subscription. Queues of different APIs may share a name and
-     * are all selected. Fails with {@link InvalidRequestException} if the name stands for several in one API.
+     * Finds the sources that a filter currently selects, one for each consumer group or subscription. Queues with the
+     * same name in different APIs are all selected. Fails with {@link InvalidRequestException} if the name is ambiguous
+     * within one API.
      */
     CompletableFuture<List<EventSource>> find(Set<String> accounts, SourceFilter filter) {
         return CompletableFuture.supplyAsync(() -> findNow(accounts, filter), executor);
@@ -73,15 +74,16 @@ final class SourceFinder {
     }
 
     /**
-     * Like {@link #find}, but fails with {@link CheckFailedException} if the filter names something that does not exist.
+     * Like {@link #find}, but fails with {@link CheckFailedException} if the filter names something that does not
+     * exist.
      *
-     * @param status of that failure
+     * @param status the HTTP status of that failure
      */
     CompletableFuture<List<EventSource>> require(Set<String> accounts, SourceFilter filter, int status) {
         return CompletableFuture.supplyAsync(() -> requireNow(accounts, filter, status), executor);
     }
 
-    /** Like {@link #require}, but blocks for the database. */
+    /** Like {@link #require}, but blocks on the database. */
     List<EventSource> requireNow(Set<String> accounts, SourceFilter filter, int status) {
         List<EventSource> found = findNow(accounts, filter);
         if (found.isEmpty() && !filter.selectsAll()) {
@@ -91,8 +93,8 @@ final class SourceFinder {
     }
 
     /**
-     * Moves the messages that clients of OCI and MNS would already find in the dead-letter queues of these queues. The engine puts that off
-     * until somebody asks.
+     * Moves the queues' due dead letters. OCI and MNS clients would already find them in the dead-letter queue, but the
+     * engine moves them lazily.
      */
     CompletableFuture<?> moveDueDeadLetters(List<? extends EventSource> sources) {
         return CompletableFuture.allOf(sources.stream()
@@ -103,7 +105,7 @@ final class SourceFinder {
                 .toArray(CompletableFuture[]::new));
     }
 
-    /** Whether messages that are received too often leave a consumer group. May block for the database. */
+    /** Whether the source dead-letters messages that are received too often. May block on the database. */
     boolean hasDeadLetterQueue(EventSource source) {
         if (!(source instanceof InQueue in) || in.isDeadLetterGroup()) {
             return false;
@@ -159,10 +161,11 @@ final class SourceFinder {
         }
     }
 
-    private String unambiguousName(EventSource source, Collection<EventSource> rivals) {
+    private String unambiguousName(EventSource source, Collection<EventSource> candidates) {
         return names.qualifiers(source).stream()
                 .map(qualifier -> names.name(source) + "@" + qualifier)
-                .filter(name -> rivals.stream().noneMatch(rival -> rival != source && names.isNamed(rival, name)))
+                .filter(name -> candidates.stream()
+                        .noneMatch(candidate -> candidate != source && names.isNamed(candidate, name)))
                 .findFirst()
                 .orElseGet(() -> source instanceof InQueue in ? names.uniqueName(in) : names.name(source));
     }
@@ -174,10 +177,10 @@ final class SourceFinder {
             return new CheckFailedException(status, "UnknownQueue", text, accounts);
         }
         List<EventSource> all = existing(accounts, filter);
-        List<EventSource> wholes = selected(all, filter.whole());
+        List<EventSource> parents = selected(all, filter.whole());
         String name = filter.name();
         boolean isTopic = filter.isAboutTopics();
-        if (name != null && wholes.isEmpty()) {
+        if (name != null && parents.isEmpty()) {
             String kind = isTopic ? "topic" : "queue";
             String where =
                     FailureTexts.accounts(accounts) + (filter.region() == null ? "" : " and region " + filter.region());
@@ -187,7 +190,7 @@ final class SourceFinder {
             String text = missing(kind, name, where, known) + elsewhere(accounts, filter.whole(), name);
             return new CheckFailedException(status, isTopic ? "UnknownTopic" : "UnknownQueue", text, accounts);
         }
-        List<String> known = wholes.stream()
+        List<String> known = parents.stream()
                 .flatMap(source -> (source instanceof InTopic in
                                 ? names.subscriptions(in)
                                 : names.consumerGroups(source))
@@ -198,7 +201,8 @@ final class SourceFinder {
                 String.valueOf(isTopic ? filter.subscription() : filter.consumerGroup()),
                 name == null ? FailureTexts.accounts(accounts) : (isTopic ? "topic " : "queue ") + name,
                 known);
-        return new CheckFailedException(status, isTopic ? "UnknownSubscription" : "UnknownConsumerGroup", text, accounts);
+        return new CheckFailedException(
+                status, isTopic ? "UnknownSubscription" : "UnknownConsumerGroup", text, accounts);
     }
 
     private static String missing(String kind, String name, String where, List<String> known) {
@@ -206,7 +210,10 @@ final class SourceFinder {
                 + (known.isEmpty() ? ", which has no " + kind + "s." : ". " + FailureTexts.suggestion(name, known));
     }
 
-    /** Names another account that has it, if possible the one that applications end up in by mistake. */
+    /**
+     * Names another account in which the name exists. Prefers a default account, where misconfigured applications end
+     * up.
+     */
     private String elsewhere(Set<String> accounts, SourceFilter filter, String name) {
         List<EventSource> all =
                 filter.isAboutTopics() ? ofTopics(topics.search(null, name, MAX_TOPICS)) : ofQueues(queues.all());

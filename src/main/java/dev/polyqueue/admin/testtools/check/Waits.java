@@ -18,12 +18,17 @@ import org.springframework.stereotype.Component;
 @ConditionalOnTestTools
 final class Waits {
 
-    /** Conditions also change without an event: by a request, by time, or through another server. */
+    /**
+     * Polling is needed because a condition can also change without an event: through a request, time passing or
+     * another server.
+     */
     private static final Duration POLL = Duration.ofMillis(50);
 
     private static final Duration DATABASE_POLL = Duration.ofMillis(250);
 
-    /** A wait goes on after its client has left, so the limit on connections does not bound them. */
+    /**
+     * A wait continues after its client has disconnected, so the connection limit does not bound the number of waits.
+     */
     static final int MAX_WAITS = 4_000;
 
     private final Semaphore slots = new Semaphore(MAX_WAITS);
@@ -36,15 +41,15 @@ final class Waits {
     }
 
     /**
-     * Tests a condition now, after events of the accounts, every 50 ms, and when the wait is over, but never concurrently.
+     * Tests a condition now, after new events in the accounts, every 50 ms and at the deadline, but never concurrently.
      *
-     * @return completes with whether it was met, or with the exception that it has thrown
+     * @return whether the condition was met; fails if the condition throws
      */
     CompletableFuture<Boolean> until(Set<String> accounts, Duration wait, BooleanSupplier condition) {
         return new Wait(wait, POLL, () -> CompletableFuture.completedFuture(condition.getAsBoolean())).begin(accounts);
     }
 
-    /** Like {@link #until} for a condition that asks the database, which is done less often. */
+    /** Like {@link #until}, for a condition that queries the database and is therefore polled less often. */
     CompletableFuture<Boolean> untilQueried(
             Set<String> accounts, Duration wait, Supplier<CompletableFuture<Boolean>> condition) {
         return new Wait(wait, DATABASE_POLL, condition).begin(accounts);
@@ -57,8 +62,8 @@ final class Waits {
         private final Supplier<CompletableFuture<Boolean>> condition;
         private final CompletableFuture<Boolean> result = new CompletableFuture<>();
 
-        /** Completed by an event since the last test began. */
-        private volatile CompletableFuture<Boolean> news = new CompletableFuture<>();
+        /** Completed when an event has arrived since the condition was last tested. */
+        private volatile CompletableFuture<Boolean> newEvents = new CompletableFuture<>();
 
         Wait(Duration wait, Duration poll, Supplier<CompletableFuture<Boolean>> condition) {
             this.deadline = System.nanoTime() + wait.toNanos();
@@ -68,10 +73,10 @@ final class Waits {
 
         CompletableFuture<Boolean> begin(Set<String> accounts) {
             if (!slots.tryAcquire()) {
-                return CompletableFuture.failedFuture(
-                        InvalidRequestException.refused(429, "TooManyChecks", MAX_WAITS + " checks are waiting already"));
+                return CompletableFuture.failedFuture(InvalidRequestException.refused(
+                        429, "TooManyChecks", MAX_WAITS + " checks are waiting already"));
             }
-            Runnable stopListening = history.listen(accounts, () -> news.complete(true));
+            Runnable stopListening = history.listen(accounts, () -> newEvents.complete(true));
             test(CompletableFuture.completedFuture(false));
             return result.whenCompleteAsync(
                     (met, failure) -> {
@@ -84,9 +89,9 @@ final class Waits {
         private void test(CompletableFuture<Boolean> due) {
             due.thenComposeAsync(
                             woken -> {
-                                news = new CompletableFuture<>();
+                                newEvents = new CompletableFuture<>();
                                 boolean isLast = deadline - System.nanoTime() <= 0;
-                                return condition.get().thenAccept(met -> goOn(met, isLast));
+                                return condition.get().thenAccept(met -> finishOrRetry(met, isLast));
                             },
                             executor)
                     .whenComplete((tested, failure) -> {
@@ -96,12 +101,12 @@ final class Waits {
                     });
         }
 
-        private void goOn(boolean met, boolean wasLast) {
+        private void finishOrRetry(boolean met, boolean wasLast) {
             if (met || wasLast) {
                 result.complete(met);
             } else {
                 long pause = Math.min(deadline - System.nanoTime(), poll.toNanos());
-                test(news.completeOnTimeout(false, pause, TimeUnit.NANOSECONDS));
+                test(newEvents.completeOnTimeout(false, pause, TimeUnit.NANOSECONDS));
             }
         }
     }

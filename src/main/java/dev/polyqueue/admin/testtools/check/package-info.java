@@ -1,6 +1,5 @@
 /**
- * The requests with which tests wait for events, requests, faults and idle queues, and the texts that explain why a
- * check has failed.
+ * Checks: the endpoints with which tests wait for events, requests, faults and idle queues, and their failure messages.
  */
 @NullMarked
 package dev.polyqueue.admin.testtools.check;

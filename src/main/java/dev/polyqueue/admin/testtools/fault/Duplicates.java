@@ -19,15 +19,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that were received and will be received once more, even if they are deleted in between. Those that nobody has received
- * again when their fault is over are forgotten.
+ * Holds in-memory duplicates of received messages. Each is delivered once more, even if the original has been deleted
+ * by then. A duplicate that nobody has received by the end of its fault is discarded.
  */
 public final class Duplicates implements AccountState {
 
     /**
-     * A message before its second receive.
+     * A duplicate that has not been received yet.
      *
-     * @param readyAt when it can be received, on the scale of {@link System#nanoTime}
+     * @param readyAt the {@link System#nanoTime} from which it can be received
      */
     private record Waiting(Fault fault, Delivery delivery, long readyAt) {
 
@@ -41,33 +41,33 @@ public final class Duplicates implements AccountState {
         }
     }
 
-    /** The second receive of a message, whatever has happened to its visibility since. */
-    private record Name(int consumerGroupId, long id, long receivedAt) {
+    /** Identifies one receive of a message. Unlike a receipt, it is unaffected by visibility changes. */
+    private record ReceiveKey(int consumerGroupId, long id, long receivedAt) {
 
-        static Name of(Receipt receipt) {
-            return new Name(receipt.consumerGroupId(), receipt.id(), receipt.receivedAt());
+        static ReceiveKey of(Receipt receipt) {
+            return new ReceiveKey(receipt.consumerGroupId(), receipt.id(), receipt.receivedAt());
         }
     }
 
     /**
-     * A message after its second receive, until it is deleted.
+     * A duplicate that was received and not yet deleted.
      *
-     * @param until when its visibility timeout is over, in epoch milliseconds of the account's clock
+     * @param until when its visibility timeout ends, in epoch milliseconds of the account's clock
      */
     private record InFlight(Waiting before, String account, long until) {}
 
     /**
-     * The first receive of a message, until its consumer deletes or releases it.
+     * The original delivery of a duplicated message, tracked until its consumer deletes or releases it.
      *
      * @param until as for {@link InFlight}
-     * @param overtaken whether the message is gone, because its duplicate was deleted
+     * @param deletedByDuplicate whether the message is already gone because its duplicate was deleted
      */
-    private record Original(String account, long until, boolean overtaken) {}
+    private record Original(String account, long until, boolean deletedByDuplicate) {}
 
     private final Clocks clocks;
     private final List<Waiting> waiting = new CopyOnWriteArrayList<>();
-    private final Map<Name, InFlight> inFlight = new ConcurrentHashMap<>();
-    private final Map<Name, Original> originals = new ConcurrentHashMap<>();
+    private final Map<ReceiveKey, InFlight> inFlight = new ConcurrentHashMap<>();
+    private final Map<ReceiveKey, Original> originals = new ConcurrentHashMap<>();
 
     Duplicates(Clocks clocks) {
         this.clocks = clocks;
@@ -82,37 +82,40 @@ public final class Duplicates implements AccountState {
         for (Delivery delivery : deliveries) {
             Receipt receipt = delivery.receipt();
             waiting.add(new Waiting(fault, delivery, readyAt));
-            originals.put(Name.of(receipt), new Original(account, receipt.visibleAt(), false));
+            originals.put(ReceiveKey.of(receipt), new Original(account, receipt.visibleAt(), false));
         }
     }
 
-    /** Notes that a consumer is done with a message, in case that was its first receive. */
+    /** Stops tracking an original delivery, because its consumer is done with it. Other receipts are ignored. */
     void settle(Receipt receipt) {
-        originals.remove(Name.of(receipt));
+        originals.remove(ReceiveKey.of(receipt));
     }
 
-    /** How many consumers are still working on a message that was deleted through its duplicate. */
-    public long countOvertaken(int consumerGroupId) {
+    /**
+     * Counts the original deliveries that consumers still work on although the message was deleted through its
+     * duplicate.
+     */
+    public long countDeletedByDuplicate(int consumerGroupId) {
         return originals.entrySet().stream()
-                .filter(each -> each.getKey().consumerGroupId == consumerGroupId && each.getValue().overtaken)
+                .filter(each -> each.getKey().consumerGroupId == consumerGroupId && each.getValue().deletedByDuplicate)
                 .count();
     }
 
-    /** How many duplicates cannot be received yet, because their fault has a delay. */
+    /** Counts the duplicates that their fault's delay still holds back. */
     public long countHeldBack(int consumerGroupId) {
         return waiting.stream()
                 .filter(each -> each.isIn(consumerGroupId, null) && !each.isReady() && !each.fault.isOver())
                 .count();
     }
 
-    /** Those that are waiting end with their faults. */
+    /** Waiting duplicates need no reset, because they end with their faults. */
     @Override
     public synchronized void reset(Set<String> accounts) {
         inFlight.values().removeIf(each -> accounts.contains(each.account));
         originals.values().removeIf(each -> accounts.contains(each.account));
     }
 
-    /** Takes the next messages for the first receiver of a claim, all from one channel. */
+    /** Takes ready duplicates for the first receiver of a claim, all from the same channel. */
     synchronized List<Delivery> take(ClaimRequest request) {
         removeOld();
         String account = request.queue().account();
@@ -125,7 +128,7 @@ public final class Duplicates implements AccountState {
                     && (taken.isEmpty() || isSameChannel(taken.get(0), next.delivery))) {
                 Delivery again = again(next.delivery, now, now + request.visibilityTimeoutMillis());
                 long until = again.receipt().visibleAt();
-                inFlight.put(Name.of(again.receipt()), new InFlight(next, account, until));
+                inFlight.put(ReceiveKey.of(again.receipt()), new InFlight(next, account, until));
                 waiting.remove(next);
                 taken.add(again);
             }
@@ -137,7 +140,7 @@ public final class Duplicates implements AccountState {
         return Objects.equals(one.message().channel(), other.message().channel());
     }
 
-    /** The same delivery with a receipt of its own, which only this object knows. */
+    /** Copies a delivery and gives the copy its own receipt, which only this class recognizes. */
     private static Delivery again(Delivery first, long now, long visibleAt) {
         Receipt receipt = first.receipt();
         Receipt own = new Receipt(
@@ -153,28 +156,28 @@ public final class Duplicates implements AccountState {
         return new Delivery(first.message(), own, first.firstReceivedAt());
     }
 
-    /** The receipt of the first receive, by which the store knows the message; null if the given one is not for a second. */
+    /** Maps a duplicate's receipt to the original receipt, which the store recognizes; null for any other receipt. */
     @Nullable
     Receipt first(Receipt receipt) {
-        InFlight again = inFlight.get(Name.of(receipt));
+        InFlight again = inFlight.get(ReceiveKey.of(receipt));
         return again == null ? null : again.before.delivery.receipt();
     }
 
-    /** Ends the second receive of a message. False if the receipt is not for one. */
+    /** Deletes a received duplicate. False if the receipt does not belong to one. */
     boolean delete(Receipt receipt) {
-        InFlight again = inFlight.remove(Name.of(receipt));
+        InFlight again = inFlight.remove(ReceiveKey.of(receipt));
         if (again != null) {
             originals.computeIfPresent(
-                    Name.of(again.before.delivery.receipt()),
+                    ReceiveKey.of(again.before.delivery.receipt()),
                     (name, original) -> new Original(original.account, original.until, true));
         }
         return again != null;
     }
 
-    /** Changes the visibility of a message after its second receive. Null if the receipt is not for one. */
-    synchronized @Nullable Settled hide(VisibilityChange change) {
+    /** Changes the visibility of a received duplicate. Null if the receipt does not belong to one. */
+    synchronized @Nullable Settled changeVisibility(VisibilityChange change) {
         Receipt receipt = change.receipt();
-        InFlight again = inFlight.remove(Name.of(receipt));
+        InFlight again = inFlight.remove(ReceiveKey.of(receipt));
         if (again == null) {
             return null;
         }
@@ -182,12 +185,12 @@ public final class Duplicates implements AccountState {
         if (change.timeoutMillis() == 0) {
             waiting.add(again.before);
         } else {
-            inFlight.put(Name.of(receipt), new InFlight(again.before, again.account, until));
+            inFlight.put(ReceiveKey.of(receipt), new InFlight(again.before, again.account, until));
         }
         return Settled.moved(receipt.hiddenUntil(until));
     }
 
-    /** Adds the duplicates in a group, or in one of its channels, to the messages that the store has counted. */
+    /** Adds the duplicates in a consumer group, or in one of its channels, to the store's message counts. */
     synchronized MessageCounts addTo(MessageCounts counts, int consumerGroupId, @Nullable Channel channel) {
         removeOld();
         List<Waiting> still = waiting.stream()

@@ -15,30 +15,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What a test wants to happen to some requests, and how many it has happened to. */
+/** An injected fault: which requests it matches, what it does to them, and how many it has hit. */
 public final class Fault {
 
-    /** What happens to a request. */
+    /** The effect of a fault on a request that it hits. */
     public enum Effect {
-        /** It fails with an error of its API. */
+        /** The request fails with an error of its API. */
         ERROR,
-        /** It only takes longer. */
+        /** The request is only delayed. */
         DELAY,
-        /** Its connection is closed, and nothing is done. */
+        /** The connection is closed before the request is carried out. */
         DROP_BEFORE,
-        /** Its connection is closed when everything is done. */
+        /** The request is carried out, but the connection is closed without a response. */
         DROP_AFTER_COMMIT,
-        /** The messages that it receives are delivered again. */
+        /** The received messages are delivered a second time. */
         DUPLICATE,
-        /** The message that it would have received comes after the next one. */
+        /** The next message is held back and delivered after the one behind it. */
         REORDER;
 
-        /** Whether a request that it hits does nothing. */
+        /** Whether the request is not carried out at all. */
         boolean preventsAction() {
             return this == ERROR || this == DROP_BEFORE;
         }
 
-        /** Whether it happens to the messages that a request receives, and not to the request. */
+        /** Whether the effect applies to the received messages rather than to the request. */
         public boolean isForMessages() {
             return this == DUPLICATE || this == REORDER;
         }
@@ -62,12 +62,12 @@ public final class Fault {
     private final CompletableFuture<Void> removal = new CompletableFuture<>();
 
     /**
-     * @param request with either a number of times, or a probability and a seed
-     * @param accounts those whose requests it applies to
-     * @param apis those whose requests it applies to
+     * @param request has either {@code times}, or a probability and a seed
+     * @param accounts the accounts whose requests it matches
+     * @param apis the APIs whose requests it matches
      * @param delay zero for none
-     * @param duration how long it applies, in real time
-     * @param addedAfter the number of the latest request or event before it
+     * @param duration how long it stays active, in real time
+     * @param addedAfter the number of the last request or event before the fault was added
      */
     Fault(
             FaultRequest request,
@@ -105,13 +105,13 @@ public final class Fault {
         return delay;
     }
 
-    /** The error with which requests to an API fail. */
+    /** The error that this fault injects into requests to the given API. */
     RuntimeException error(Dialect dialect) {
         ActionCatalog api = Objects.requireNonNull(apis.get(dialect));
         return api.error(Objects.requireNonNullElse(request.errorCode(), api.permanentError()));
     }
 
-    /** Whether it lets only some entries of a call fail, and not the call. */
+    /** Whether the fault fails only some of the call's batch entries rather than the whole call. */
     boolean isForEntriesOf(ApiCall call) {
         return request.entries() != null
                 && Objects.requireNonNull(apis.get(call.dialect()))
@@ -119,7 +119,7 @@ public final class Fault {
                         .contains(call.action());
     }
 
-    /** How many more requests it will hit; null if that is left to chance. */
+    /** How many more requests it will hit; null for a fault with a probability. */
     public synchronized @Nullable Integer remaining() {
         return random == null ? remaining : null;
     }
@@ -129,12 +129,12 @@ public final class Fault {
         return hits;
     }
 
-    /** How many of the requests that it has hit are over. */
+    /** How many of the requests that it has hit have ended. */
     public synchronized int answers() {
         return answers;
     }
 
-    /** Reports that a request that it has hit is over. */
+    /** Records that a request hit by this fault has ended. */
     public synchronized void answered() {
         answers++;
     }
@@ -147,7 +147,7 @@ public final class Fault {
         return endsAt - System.nanoTime();
     }
 
-    /** Whether it no longer applies, because its time is over or it was removed. */
+    /** Whether the fault has expired or was removed. */
     public boolean isOver() {
         return isRemoved() || nanosLeft() <= 0;
     }
@@ -160,15 +160,17 @@ public final class Fault {
         return removal.isDone();
     }
 
-    /** Completes after the delay, or when the fault is removed, so that no request is held back into the next test. */
+    /**
+     * Completes after the delay, or as soon as the fault is removed, so that no request is delayed into the next test.
+     */
     CompletableFuture<?> pause() {
         return CompletableFuture.anyOf(
                 removal,
                 new CompletableFuture<Boolean>().completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS));
     }
 
-    /** Whether it may hit another request. */
-    synchronized boolean isOpen() {
+    /** Whether the fault can still hit a request. */
+    synchronized boolean canHit() {
         return !isOver() && (random != null || remaining > 0);
     }
 
@@ -177,14 +179,14 @@ public final class Fault {
     }
 
     /**
-     * Decides whether a call is hit, and records it if so.
+     * Decides whether the fault hits a call, and records the hit if it does.
      *
-     * @param account that of the call, which takes time to find out
+     * @param account the call's account; passed in because it is expensive to determine
      */
     boolean hit(ApiCall call, String account) {
         boolean hit = !effect.isForMessages()
                 && accounts.contains(account)
-                && isOpen()
+                && canHit()
                 && matchesAction(call.dialect(), call.action())
                 && (request.queue() == null || namesQueue(call))
                 && (request.topic() == null || request.topic().equals(call.topicName()))
@@ -195,24 +197,27 @@ public final class Fault {
         return hit;
     }
 
-    /** Requests for the dead letters of an OCI queue are requests for that queue, but the journal has another name for them. */
+    /**
+     * Compares both names, so that a fault on an OCI queue also matches requests for its dead-letter queue, which the
+     * journal lists under another name.
+     */
     private boolean namesQueue(ApiCall call) {
         return Objects.equals(request.queue(), call.queueName())
                 || Objects.equals(request.queue(), call.knownQueueName());
     }
 
-    /** Whether a request, as the journal names it, has its action and its queue or topic. */
+    /** Whether the fault matches a journal entry's action and its queue or topic. */
     public boolean matches(Dialect dialect, String action, @Nullable String queue, @Nullable String topic) {
         return matchesAction(dialect, action) && matchesTarget(queue, topic);
     }
 
-    /** The same, whatever its action. */
+    /** Like {@link #matches(Dialect, String, String, String)}, but ignores the action. */
     public boolean matchesTarget(@Nullable String queue, @Nullable String topic) {
         return (request.queue() == null || request.queue().equals(queue))
                 && (request.topic() == null || request.topic().equals(topic));
     }
 
-    /** A fault without an action spares what is no action of the API, such as a CORS preflight. */
+    /** A fault without an action matches only real API actions, and not requests such as a CORS preflight. */
     private boolean matchesAction(Dialect dialect, @Nullable String action) {
         ActionCatalog api = apis.get(dialect);
         if (api == null || action == null) {
@@ -224,16 +229,16 @@ public final class Fault {
         return FaultRequest.actions(api, effect, request.entries() != null).contains(action);
     }
 
-    /** Whether it applies to receives from a queue. */
+    /** Whether the fault matches receives from the queue. */
     public boolean matches(Queue queue) {
         return accounts.contains(queue.account())
                 && apis.get(queue.key().dialect()) instanceof QueueAdminAdapter api
                 && (request.queue() == null || request.queue().equals(api.queueName(queue)));
     }
 
-    /** Decides whether a request that it matches is hit, and counts it if so. */
+    /** Decides whether the fault hits a request that it matches, and counts the hit if it does. */
     synchronized boolean hit() {
-        if (!isOpen() || random != null && random.nextDouble() >= probability) {
+        if (!canHit() || random != null && random.nextDouble() >= probability) {
             return false;
         }
         remaining--;
@@ -241,13 +246,13 @@ public final class Fault {
         return true;
     }
 
-    /** Takes back a hit that had no effect. */
-    synchronized void miss() {
+    /** Undoes the count of a hit that turned out to have no effect. */
+    synchronized void undoHit() {
         remaining++;
         hits--;
     }
 
-    /** Such as {@code fault 7 (AccessDenied on DeleteMessage, queue orders)}. */
+    /** Describes the fault, as in {@code fault 7 (AccessDenied on DeleteMessage, queue orders)}. */
     @Override
     public String toString() {
         String what = switch (effect) {

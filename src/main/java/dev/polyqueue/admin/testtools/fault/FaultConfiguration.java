@@ -29,7 +29,7 @@ class FaultConfiguration {
         return new Duplicates(clocks);
     }
 
-    /** What the engine keeps messages in. */
+    /** Wraps the engine's message store. */
     @Bean
     @Primary
     MessageStore faultyMessageStore(

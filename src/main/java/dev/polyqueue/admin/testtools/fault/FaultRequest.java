@@ -21,22 +21,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fault as tests describe it, in JSON. Everything is optional, but something must happen.
+ * A fault as a test describes it in JSON. Every field is optional, but the fault must have an effect.
  *
- * @param action the name of the action that it happens to. It also happens to the batch form of that action
- * @param queue the name of the queue that it happens to
- * @param topic the name of the topic that it happens to. It hits requests such as {@code Publish}, not the pushes that follow
- * @param error the code of the error with which requests fail, or {@code true} for one that the SDKs of each API do not retry
- * @param entries lets only so many entries at the beginning of a batch fail with the error. The others are done. A request
- *     for one message counts as a batch of one
- * @param delay how long requests take longer, or messages are held back
- * @param drop {@code before} or {@code after-commit}
+ * @param action the action to hit, including its batch form
+ * @param queue the name of the queue whose requests to hit
+ * @param topic the name of the topic whose requests to hit, such as {@code Publish}. The pushes that follow are not
+ *     affected
+ * @param error the error code that requests fail with, or {@code true} for an error that the API's SDKs do not retry
+ * @param entries fails only this many entries at the start of a batch, and carries out the others. A request for a
+ *     single message counts as a batch of one
+ * @param delay how long requests are delayed, or messages are held back
+ * @param drop when to close the connection: {@code before} or {@code after-commit}
  * @param duplicate whether received messages are delivered again
- * @param reorder whether messages are received in another order
- * @param times how many requests it happens to
- * @param probability how likely it happens to each request, up to 1
- * @param seed determines which requests are hit. The same ones are every time
- * @param expiresIn how long it applies at most, in real time, unless a reset ends it before. By default {@code 10m}
+ * @param reorder whether messages are delivered out of order
+ * @param times how many requests to hit
+ * @param probability the chance that a request is hit, up to 1
+ * @param seed decides which requests are hit: the same seed always hits the same ones
+ * @param expiresIn how long the fault stays active in real time, unless a reset ends it earlier; {@code 10m} by default
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FaultRequest(
@@ -58,25 +59,27 @@ public record FaultRequest(
 
     private static final String DEFAULT_DURATION = "10m";
     private static final Duration MAX_DURATION = Duration.ofHours(1);
-    /** Only names of FIFO queues can have it. */
+    /** Only the names of FIFO queues can end like this. */
     private static final String FIFO_SUFFIX = ".fifo";
 
-    /** Shows what applies by default as if the test had written it. */
+    /** Fills in the defaults, so that responses show them. */
     public FaultRequest {
         error = Boolean.FALSE.equals(error) ? null : "true".equals(error) ? Boolean.TRUE : error;
         times = times == null && probability == null ? Integer.valueOf(1) : times;
         expiresIn = expiresIn == null ? DEFAULT_DURATION : expiresIn;
     }
 
-    /** The code of the error; null if there is no error, or if each API chooses one. */
+    /** The error code; null if the fault has no error, or leaves the choice to each API. */
     @Nullable
     String errorCode() {
         return error instanceof String code ? code : null;
     }
 
     /**
+     * Validates this request and creates its fault.
+     *
      * @param addedAfter the number of the latest request or event
-     * @throws InvalidRequestException if this makes no sense
+     * @throws InvalidRequestException if a value is invalid or the fields contradict each other
      */
     public Fault toFault(Set<String> accounts, ApiNames apis, long addedAfter) {
         Effect effect = effect();
@@ -104,7 +107,8 @@ public record FaultRequest(
                     switch (drop) {
                         case "before" -> Effect.DROP_BEFORE;
                         case "after-commit" -> Effect.DROP_AFTER_COMMIT;
-                        default -> throw new InvalidRequestException("drop must be before or after-commit, not " + drop);
+                        default ->
+                            throw new InvalidRequestException("drop must be before or after-commit, not " + drop);
                     });
         }
         if (Boolean.TRUE.equals(duplicate)) {

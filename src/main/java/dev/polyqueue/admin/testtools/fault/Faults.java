@@ -27,31 +27,34 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The faults of all accounts on this server. If several match a request, the one that was added first applies. */
+/** The faults of all accounts on this server. If several match a request, the oldest one applies. */
 public final class Faults implements FaultInjector, AccountState, ServerState {
 
     private static final int MAX_FAULTS = 10_000;
 
-    /** How long a fault is kept after its time is over, so that a test still learns whether it has hit. */
-    private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
+    /** How long an expired fault is kept, so that a test can still check whether it hit a request. */
+    private static final long RETENTION_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final Supplier<ApiNames> apis;
     private final Runnable endInterruptedWaits;
     private final Set<Poll> polls = ConcurrentHashMap.newKeySet();
 
-    /** The calls that a fault has delayed, until their actions are done. Without receives, which may wait much longer. */
+    /**
+     * The calls that a fault has delayed and that have not finished. Receives are left out, because they may wait much
+     * longer.
+     */
     private final Map<ApiCall, Fault> delayed = new ConcurrentHashMap<>();
 
-    /** The faults that have hit the messages of receives, by the identity of the first message. */
+    /** The fault that hit each receive's messages, keyed by the identity of the first message. */
     private final Cache<Delivery, Fault> byDelivery =
             Caffeine.newBuilder().weakKeys().build();
 
-    /** Replaced with every change, so that requests need no lock. Usually empty. */
+    /** Copied on write, so that requests need no lock. Usually empty. */
     private volatile List<Fault> all = List.of();
 
     /**
      * @param apis not called before the first request
-     * @param endInterruptedWaits lets the engine answer the receives that were interrupted
+     * @param endInterruptedWaits tells the engine to end the long polls that a fault has interrupted
      */
     Faults(Supplier<ApiNames> apis, Runnable endInterruptedWaits) {
         this.apis = apis;
@@ -59,13 +62,13 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
     }
 
     /**
-     * Adds a fault, and lets it hit the receives that already wait, in the order in which they would get messages.
+     * Adds a fault and offers it to the long polls that are already waiting, the oldest first.
      *
      * @throws InvalidRequestException if the server has too many faults
      */
     public void add(Fault fault) {
         synchronized (this) {
-            long kept = all.size() < MAX_FAULTS ? KEPT_NANOS : 0;
+            long kept = all.size() < MAX_FAULTS ? RETENTION_NANOS : 0;
             remove(old -> old.nanosLeft() <= -kept);
             if (all.size() >= MAX_FAULTS) {
                 throw InvalidRequestException.conflict(
@@ -76,12 +79,12 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
         polls.stream().sorted(Comparator.comparingLong(poll -> poll.since)).forEach(poll -> poll.offer(fault));
     }
 
-    /** The faults of some accounts since their reset, also those whose time is over. */
+    /** The accounts' faults since their last reset, including expired ones. */
     public List<Fault> sinceReset(Set<String> accounts) {
         return all.stream().filter(fault -> fault.isOf(accounts)).toList();
     }
 
-    /** One of {@link #sinceReset}. */
+    /** Finds a fault by ID among those of {@link #sinceReset}. */
     public Optional<Fault> find(Set<String> accounts, String id) {
         return sinceReset(accounts).stream()
                 .filter(fault -> fault.id().equals(id))
@@ -103,23 +106,26 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
                         .toList();
     }
 
-    /** Reports which messages the receive gets that a fault for messages has hit. */
+    /**
+     * Records the messages of a receive that a duplicate or reorder fault has hit, so that {@link #thatHit} finds the
+     * fault.
+     */
     void delivered(Fault fault, List<Delivery> messages) {
         if (messages.isEmpty()) {
-            fault.answered(); // it goes on waiting, and is not told apart from others
+            fault.answered(); // the receive keeps waiting, and cannot be identified later
         } else {
             byDelivery.put(messages.get(0), fault);
         }
     }
 
-    /** The faults of some accounts that are not over, in the order in which they were added. */
+    /** The accounts' unexpired faults, oldest first. */
     public List<Fault> active(Set<String> accounts) {
         return all.stream()
                 .filter(fault -> fault.isOf(accounts) && !fault.isOver())
                 .toList();
     }
 
-    /** Ends all faults of some accounts. */
+    /** Removes all faults of the given accounts. */
     @Override
     public void reset(Set<String> accounts) {
         remove(fault -> fault.isOf(accounts));
@@ -135,7 +141,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
         return !delayed.isEmpty();
     }
 
-    /** Ends faults. Messages that they hold back are still delivered, but not for a second time. */
+    /** Removes faults. Messages that they hold back are still delivered, but pending duplicates are not. */
     public synchronized void remove(Predicate<Fault> condition) {
         all.stream().filter(condition).forEach(Fault::remove);
         all = all.stream().filter(condition.negate()).toList();
@@ -148,7 +154,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
         String account = faults.isEmpty() ? "" : call.account();
         for (Fault fault : faults) {
             if (fault.hit(call, account)) {
-                call.queueName(); // for the journal. The action may never look for the queue, and only this thread may
+                call.queueName(); // for the journal: the action may never look it up, and only this thread may
                 CompletableFuture<R> outcome = after(fault, worker, () -> run(fault, call, action));
                 if (!fault.delay().isZero() && !isReceive(call)) {
                     delayed.put(call, fault);
@@ -170,7 +176,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
         return poll.<R>watch(result, worker);
     }
 
-    /** How many requests of some accounts a fault has delayed that are not done yet, even if it was removed since. */
+    /** Counts the accounts' unfinished requests that a fault has delayed, even if the fault was removed since. */
     public long countDelayedRequests(Set<String> accounts) {
         return delayed.values().stream().filter(fault -> fault.isOf(accounts)).count();
     }
@@ -179,7 +185,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
         return apis.get().isReceive(call.dialect(), call.action());
     }
 
-    /** Goes on after the delay of a fault. */
+    /** Runs the next step after the fault's delay. */
     private static <R> CompletableFuture<R> after(
             Fault fault, Executor worker, Supplier<CompletableFuture<? extends R>> next) {
         Supplier<CompletableFuture<R>> step = () -> next.get().thenApply(result -> result);
@@ -203,30 +209,33 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
             Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
         call.entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.dialect()));
         return action.get().whenComplete((result, failure) -> {
-            if (call.entries().count() == null) { // the batch has failed as a whole, for a reason of its own
-                miss(fault, call);
+            if (call.entries().count() == null) { // the whole batch failed for another reason
+                undoHit(fault, call);
             }
         });
     }
 
-    /** Keeps the client from hearing how an action has ended. Spares a long poll that has outlasted the fault's test. */
+    /**
+     * Drops the connection once the action has ended. A long poll whose fault was removed meanwhile gets its normal
+     * response, because the fault's test is over.
+     */
     private <R> CompletableFuture<R> withoutResponse(Fault fault, ApiCall call, CompletableFuture<? extends R> result) {
         return result.handle((value, failure) -> fault.isRemoved() && isReceive(call))
-                .thenCompose(spared -> {
-                    if (!spared) {
+                .thenCompose(keepResponse -> {
+                    if (!keepResponse) {
                         throw new ConnectionDroppedException();
                     }
-                    miss(fault, call);
+                    undoHit(fault, call);
                     return result.thenApply(value -> value);
                 });
     }
 
-    private static void miss(Fault fault, ApiCall call) {
-        fault.miss();
+    private static void undoHit(Fault fault, ApiCall call) {
+        fault.undoHit();
         call.recordFault(null);
     }
 
-    /** A receive that no fault has hit at its beginning. One that is added while it waits can still hit it. */
+    /** A waiting receive that no fault hit when it started. A fault that is added while it waits can still hit it. */
     private final class Poll {
 
         private final ApiCall call;
@@ -250,7 +259,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
                 fault = added;
             }
             if (added.effect().preventsAction()) {
-                call.request().interrupt(); // the engine must know first, or it would claim messages for nobody
+                call.request().interrupt(); // first, or the engine would claim messages for nobody
                 endInterruptedWaits.run();
             }
         }
@@ -270,29 +279,29 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
                     if (!tooLate && !late.isRemoved()) {
                         return Faults.<R>after(late, worker, () -> run(late, call, () -> result));
                     }
-                    miss(late, call);
+                    undoHit(late, call);
                 }
                 return result.<R>thenApply(value -> value);
             });
         }
     }
 
-    /** Whether the messages of a receive from any queue may be hit. Does not count. */
+    /** Whether any duplicate or reorder fault is active. Does not count as a hit. */
     boolean mayHitMessages() {
         return mayHit(fault -> fault.effect().isForMessages());
     }
 
-    /** Whether a receive from a queue may be hit. Does not count. */
+    /** Whether a fault with the given effect could hit a receive from the queue. Does not count as a hit. */
     boolean mayHit(Effect effect, Queue queue) {
         return mayHit(fault -> fault.effect() == effect && fault.matches(queue));
     }
 
     private boolean mayHit(Predicate<Fault> condition) {
         List<Fault> faults = all;
-        return !faults.isEmpty() && faults.stream().anyMatch(fault -> condition.test(fault) && fault.isOpen());
+        return !faults.isEmpty() && faults.stream().anyMatch(fault -> condition.test(fault) && fault.canHit());
     }
 
-    /** The fault that hits a receive from a queue, or null. */
+    /** Returns the fault that hits a receive from the queue, and counts the hit; null if there is none. */
     @Nullable
     Fault hit(Effect effect, Queue queue) {
         for (Fault fault : all) {

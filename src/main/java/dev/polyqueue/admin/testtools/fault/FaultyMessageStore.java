@@ -38,12 +38,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers messages of standard queues twice or in another order if a test wants it, as the real services may do at any time. Leaves
- * everything else to the store behind it.
+ * Applies duplicate and reorder faults to standard queues, whose real counterparts may duplicate or reorder messages at
+ * any time. Passes everything else on to the wrapped store.
  */
 final class FaultyMessageStore implements MessageStore {
 
-    /** For calls whose result is not what the client gets. */
+    /** A listener for internal calls, whose results must not be reported as the client's. */
     static final WriteListener<List<Settled>> UNREPORTED = settled -> {};
 
     private final MessageStore store;
@@ -53,7 +53,7 @@ final class FaultyMessageStore implements MessageStore {
     private final Clocks clocks;
     private final Supplier<Receivers> receivers;
 
-    /** @param receivers called when there are some, because they need this store */
+    /** @param receivers resolved lazily, because the receivers depend on this store */
     FaultyMessageStore(
             MessageStore store, Faults faults, Duplicates duplicates, Clocks clocks, Supplier<Receivers> receivers) {
         this.store = store;
@@ -93,7 +93,9 @@ final class FaultyMessageStore implements MessageStore {
                 : CompletableFuture.completedFuture(List.of(again));
     }
 
-    /** Keeps copies of messages that will be delivered again. Must be called before anyone can delete them. */
+    /**
+     * Records duplicates of the claimed messages if a fault hits. Must be called before anyone can delete the messages.
+     */
     private List<List<Delivery>> repeat(List<List<Delivery>> shares, ClaimRequest request) {
         for (List<Delivery> share : shares) {
             Fault fault = share.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
@@ -106,13 +108,13 @@ final class FaultyMessageStore implements MessageStore {
         return shares;
     }
 
-    /** Lets receivers that are waiting get what was held back. */
+    /** Wakes the waiting receivers after a delay, so that they get the messages that were held back. */
     private void wake(int consumerGroupId, Duration delay) {
         CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
                 .execute(() -> receivers.get().wake(consumerGroupId, Long.MAX_VALUE));
     }
 
-    /** A duplicate can be deleted even if its message is gone. */
+    /** Deleting a duplicate also deletes the original, and succeeds even if the original is gone. */
     @Override
     public CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener) {
@@ -176,7 +178,7 @@ final class FaultyMessageStore implements MessageStore {
                 .filter(change -> change.timeoutMillis() == 0)
                 .forEach(change -> duplicates.settle(change.receipt()));
         List<Optional<Settled>> again = changes.stream()
-                .map(change -> Optional.ofNullable(duplicates.hide(change)))
+                .map(change -> Optional.ofNullable(duplicates.changeVisibility(change)))
                 .toList();
         List<VisibilityChange> others = IntStream.range(0, changes.size())
                 .filter(i -> again.get(i).isEmpty())
@@ -209,13 +211,17 @@ final class FaultyMessageStore implements MessageStore {
         return store.browse(queue, consumerGroup, browse);
     }
 
-    /** A reset waits for this, so it is all that consumers have received and may still delete, and nothing that is held back. */
+    /**
+     * Counts the messages that consumers hold and may still delete, including duplicates but not messages that a fault
+     * holds back. A reset waits for this count to reach zero.
+     */
     @Override
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         CompletableFuture<Long> claimed = duplicates.isEmpty()
                 ? store.countInFlight(queue, consumerGroup)
                 : count(queue, consumerGroup, null)
-                        .thenApply(counts -> counts.inFlight() + duplicates.countOvertaken(consumerGroup.id()));
+                        .thenApply(
+                                counts -> counts.inFlight() + duplicates.countDeletedByDuplicate(consumerGroup.id()));
         return claimed.thenApply(all -> Math.max(0, all - late.count(consumerGroup.id(), clocks.now(queue.account()))));
     }
 

@@ -20,20 +20,27 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the order of messages: claims the next one, but delivers it only after another. Meanwhile it is in flight, so nobody
- * else gets it, and if this server stops, it becomes visible again.
+ * Reorders messages: claims the next message, but delivers it only after the one behind it. Meanwhile the message is in
+ * flight, so nobody else gets it, and it becomes visible again if this server stops.
  */
 final class LateMessages {
 
-    /** How long a message stays in flight while it is held back. Enough for the next receive to come a little later. */
+    /**
+     * The visibility timeout of a message that is held back: the longest delay, plus time for the next receive to
+     * arrive.
+     */
     private static final Duration HIDDEN = FaultRequest.MAX_DELAY.plusMinutes(5);
 
-    /** How long to wait for a message that can overtake the only one. */
+    /** How long to wait for a second message if the queue has only one. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     private static final Executor SOON = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
 
-    /** @param readyAt when it can be delivered, on the scale of {@link System#nanoTime} */
+    /**
+     * A message that is held back.
+     *
+     * @param readyAt the {@link System#nanoTime} from which it can be delivered
+     */
     private record Late(Delivery delivery, long readyAt) {
 
         boolean fits(ClaimRequest request) {
@@ -49,7 +56,7 @@ final class LateMessages {
         }
     }
 
-    /** A claim of messages that the receivers do not get at once. */
+    /** A claim whose result comes to this class instead of going straight to the receivers. */
     private record Part(Claim whole, ClaimRequest request, CompletableFuture<List<List<Delivery>>> shares)
             implements Claim {
 
@@ -63,7 +70,7 @@ final class LateMessages {
             return request.consumerGroup();
         }
 
-        /** Nobody has received them yet. */
+        /** Reports nothing, because no client has received the messages yet. */
         @Override
         public void committed(List<List<Delivery>> claimed) {}
 
@@ -88,7 +95,7 @@ final class LateMessages {
     private final Wakeup wakeup;
     private final List<Late> late = new CopyOnWriteArrayList<>();
 
-    /** Wakes the receivers of a group after a delay. */
+    /** Wakes the receivers of a consumer group after a delay. */
     @FunctionalInterface
     interface Wakeup {
         void wake(int consumerGroupId, Duration delay);
@@ -105,9 +112,9 @@ final class LateMessages {
     }
 
     /**
-     * How many messages of a consumer group are in flight although no consumer has them.
+     * Counts a consumer group's messages that are held back: they are in flight, but no consumer has them.
      *
-     * @param now the time of its account, in epoch milliseconds
+     * @param now the account's time, in epoch milliseconds
      */
     long count(int consumerGroupId, long now) {
         return late.stream()
@@ -116,9 +123,9 @@ final class LateMessages {
                 .count();
     }
 
-    /** Claims messages of a standard queue, and returns those of each receiver. */
+    /** Claims messages of a standard queue, and returns one list for each receiver. */
     CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
-        late.removeIf(Late::isVisibleAgain); // nothing else removes those of a queue that was reset or deleted
+        late.removeIf(Late::isVisibleAgain); // also cleans up after reset or deleted queues
         for (Late next : late) {
             if (next.fits(request) && late.remove(next)) {
                 return deliver(next.delivery, claim, request);
@@ -136,8 +143,7 @@ final class LateMessages {
     private CompletableFuture<List<List<Delivery>>> reorder(Claim claim, ClaimRequest request) {
         return claimNow(claim, first(request)).thenCompose(shares -> {
             if (shares.isEmpty()) {
-                return CompletableFuture.completedFuture(
-                        shares); // the claim has stopped early, and the next one goes on
+                return CompletableFuture.completedFuture(shares); // the claim stopped early; the next one continues
             }
             if (isEmpty(shares)) {
                 return CompletableFuture.completedFuture(Collections.nCopies(request.limits().length, List.of()));
@@ -153,7 +159,7 @@ final class LateMessages {
             }
             return claimNext(claim, request, System.nanoTime()).thenCompose(others -> {
                 if (isEmpty(others) && late.remove(held)) {
-                    fault.miss();
+                    fault.undoHit();
                     return deliver(first, claim, request);
                 }
                 return CompletableFuture.completedFuture(overtake(fault, others));
@@ -182,7 +188,10 @@ final class LateMessages {
         return shares.stream().allMatch(List::isEmpty);
     }
 
-    /** Claims the next messages. If there are none, waits a little, because a consumer may be faster than the sender. */
+    /**
+     * Claims the next messages. If there are none, retries for a short time, because the consumer may be faster than
+     * the sender.
+     */
     private CompletableFuture<List<List<Delivery>>> claimNext(Claim claim, ClaimRequest request, long since) {
         return claimNow(claim, request)
                 .thenCompose(shares -> !isEmpty(shares) || System.nanoTime() - since >= MAX_WAIT.toNanos()
@@ -198,15 +207,14 @@ final class LateMessages {
         return held;
     }
 
-    /** Delivers a message that was held back to the first receiver, for the whole visibility timeout. */
+    /** Delivers a held-back message to the first receiver, with a full visibility timeout. */
     private CompletableFuture<List<List<Delivery>>> deliver(Delivery held, Claim claim, ClaimRequest request) {
         VisibilityChange change = new VisibilityChange(held.receipt(), request.visibilityTimeoutMillis());
         return store.changeVisibility(
                         request.queue(), List.of(change), ReceiptRule.IN_FLIGHT, FaultyMessageStore.UNREPORTED)
                 .thenCompose(settled -> {
                     @Nullable Receipt receipt = settled.get(0).receipt();
-                    return receipt == null // it is visible again or gone, because the clock was moved or the queue
-                            // purged
+                    return receipt == null // visible again or gone: the clock was moved or the queue purged
                             ? claimNow(claim, request)
                             : CompletableFuture.completedFuture(
                                     List.of(List.of(new Delivery(held.message(), receipt, held.firstReceivedAt()))));

@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the events of some accounts in their order, each time those that are new. */
+/** Reads the events of some accounts in order. Each call to {@link #next} continues where the last one ended. */
 public final class EventCursor {
 
     private final History history;
     private final Set<String> accounts;
 
-    /** For each account, the number of the last event that is not wanted. */
+    /** For each account, the event number after which reading starts. */
     private final Map<String, Long> starts = new HashMap<>();
 
     private long position;
 
-    /** @param after the number of the last event that is not wanted; null to begin at the last reset of each account */
+    /** @param after the event number after which to start; null to start at each account's last reset */
     public EventCursor(History history, Set<String> accounts, @Nullable Long after) {
         this.history = history;
         this.accounts = accounts;
@@ -33,17 +33,17 @@ public final class EventCursor {
         return events;
     }
 
-    /** The number up to which everything was read. */
+    /** The event number up to which everything has been read. */
     public synchronized long position() {
         return position;
     }
 
-    /** All events from its start, with their messages as they are now. */
+    /** All events since the cursor's start, with their messages in their current state. */
     public List<MessageEvent> all() {
         return history.read(accounts, this::start);
     }
 
-    /** Whether events since its start were dropped, because there was no memory for them. */
+    /** Whether any event since the cursor's start was dropped for lack of memory. */
     public boolean isIncomplete() {
         return accounts.stream().anyMatch(account -> history.isIncomplete(account, start(account)));
     }

@@ -17,24 +17,24 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * The events of an account as bytes. As objects, they would take several times the memory, and the garbage collector would copy
- * them again and again. One thread at a time may write, while others read chunks.
+ * An account's events, serialized into byte arrays. As objects they would take several times the memory, and the
+ * garbage collector would copy them repeatedly. One thread at a time may write while others read chunks.
  */
 final class EventLog {
 
     private static final int MIN_BYTES = 4 << 10;
 
-    /** An estimate for the definition of a queue, which its events keep in memory even after its deletion. */
+    /** The estimated size of a queue definition, which its events keep in memory even after the queue is deleted. */
     private static final int SOURCE_BYTES = 1 << 10;
 
-    /** Estimates for a subscription without its attributes, and for a reference to one. */
+    /** The estimated sizes of a subscription without its attributes, and of a reference to one. */
     private static final int SUBSCRIPTION_BYTES = 512;
 
     private static final int REFERENCE_BYTES = 4;
 
     private static final int CONTEXT_BYTES = 2 << 20;
 
-    /** A part of the log, which never changes once it is written. */
+    /** An append-only part of the log: written bytes never change. */
     static final class Chunk {
 
         private final EventLog log;
@@ -67,17 +67,20 @@ final class EventLog {
             return firstNumber;
         }
 
-        /** Whether the messages of all earlier chunks were gone when it began. */
+        /** Whether this is the first chunk after a reset, so that the messages of all earlier chunks are gone. */
         boolean followsReset() {
             return followsReset;
         }
 
-        /** How much memory it takes. */
+        /** Its memory use in bytes. */
         long bytes() {
             return data.length + sourceBytes;
         }
 
-        /** Passes on the events from a position on, with their numbers. Returns the position after the last one. */
+        /**
+         * Passes each event from the given byte position to the consumer, with its number. Returns the position after
+         * the last event.
+         */
         int read(int position, ObjLongConsumer<LoggedEvent> consumer) {
             ByteBuffer reader = ByteBuffer.wrap(data, position, length - position);
             while (reader.hasRemaining()) {
@@ -99,7 +102,10 @@ final class EventLog {
             length = writer.position();
         }
 
-        /** Sources keep all subscriptions of their topic in memory, but share them. */
+        /**
+         * Estimates the memory for a topic source. It keeps all of the topic's subscriptions in memory, but shares them
+         * with other sources.
+         */
         private long subscriptionBytes(InTopic source) {
             long bytes = (long) REFERENCE_BYTES * source.subscriptions().size();
             if (topics.add(source.topic())) {
@@ -121,15 +127,15 @@ final class EventLog {
     private long droppedUntil;
 
     /**
-     * @param maxChunk the size of chunks in bytes, unless a single event is larger
-     * @param created is told of each new chunk
+     * @param maxChunk the largest chunk size in bytes, unless a single event is larger
+     * @param created is called with each new chunk
      */
     EventLog(int maxChunk, Consumer<Chunk> created) {
         this.maxChunk = maxChunk;
         this.created = created;
     }
 
-    /** Writes an event. Returns how many more bytes the log takes. */
+    /** Writes an event, and returns by how many bytes the log grew. */
     long add(long number, LoggedEvent event) {
         Chunk last = chunks.peekLast();
         int needed = Long.BYTES + event.maxBytes();
@@ -147,22 +153,25 @@ final class EventLog {
         return last.bytes() - before;
     }
 
-    /** Notes that all messages were removed after the event with the given number. */
+    /** Records that all messages were removed after the event with the given number. */
     void reset(long number) {
         resetAt = number;
     }
 
-    /** The number that was given to {@link #reset} last; 0 if none was. */
+    /** The number passed to the latest {@link #reset}; 0 if there was none. */
     long resetAt() {
         return resetAt;
     }
 
-    /** The parts in their order. */
+    /** The chunks, oldest first. */
     List<Chunk> chunks() {
         return List.copyOf(chunks);
     }
 
-    /** The parts that are needed to understand the events after a number: those since the reset before these events. */
+    /**
+     * The chunks needed to read the events after the given number. They go back to the preceding reset, because a
+     * message's content is stored only with its first event.
+     */
     List<Chunk> chunksFor(long after) {
         ArrayDeque<Chunk> needed = new ArrayDeque<>();
         for (Iterator<Chunk> latestFirst = chunks.descendingIterator(); latestFirst.hasNext(); ) {
@@ -175,7 +184,10 @@ final class EventLog {
         return List.copyOf(needed);
     }
 
-    /** Those of {@link #chunksFor} that have the latest events, and some before them, which have the content of their messages. */
+    /**
+     * The tail of {@link #chunksFor}: the chunks with the latest {@code limit} events, plus a few earlier ones that are
+     * likely to hold the content of their messages.
+     */
     List<Chunk> latestChunksFor(long after, int limit) {
         List<Chunk> needed = chunksFor(after);
         int first = needed.size();
@@ -194,7 +206,7 @@ final class EventLog {
         return last == null ? 0 : last.lastNumber;
     }
 
-    /** Drops the oldest part. */
+    /** Drops the oldest chunk. */
     void removeFirst() {
         droppedUntil = chunks.remove().lastNumber;
     }
@@ -204,7 +216,7 @@ final class EventLog {
         return droppedUntil;
     }
 
-    /** The events up to the given number, as a new log. */
+    /** Copies the events up to the given number into a new log. */
     EventLog until(long until) {
         EventLog copy = new EventLog(maxChunk, created);
         for (Chunk chunk : chunks) {

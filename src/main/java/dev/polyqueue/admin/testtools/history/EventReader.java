@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an {@link EventLog}, each time what is new since the last time, and joins the events of each message. */
+/** Reads an {@link EventLog} incrementally, and links the events of each message to one {@link TracedMessage}. */
 final class EventReader {
 
-    /** What receipts of FIFO queues call a message. */
+    /** Identifies a message in a FIFO queue the way its receipts do. */
     private record FifoName(@Nullable String messageGroup, long sequence) {}
 
     private final ArrayDeque<MessageEvent> events = new ArrayDeque<>();
 
-    /** By id and, on FIFO queues, by {@link FifoName}. */
+    /** Keyed by message ID and, for FIFO queues, also by {@link FifoName}. */
     private final Map<Object, TracedMessage> messages = new HashMap<>();
 
     private @Nullable Chunk current;
     private int position;
 
-    /** The events of the chunks that have higher numbers than the given one. */
+    /** Reads the unread part of the chunks, and returns the events after the given number. */
     synchronized List<MessageEvent> read(List<Chunk> chunks, long after) {
         for (Chunk chunk : chunks) {
             if (current == null || chunk.firstNumber() > current.firstNumber()) {
@@ -111,7 +111,8 @@ final class EventReader {
                 messages.put(logged.id(), message);
             }
         }
-        if (logged.sequence() != 0 && event.type() != EventType.DEDUPLICATED) { // changes when the message is moved
+        if (logged.sequence() != 0 && event.type() != EventType.DEDUPLICATED) { // a moved message gets a new sequence
+            // number
             messages.remove(new FifoName(messageGroup, message.sequence()), message);
             message.sequence(logged.sequence());
             messages.put(name, message);

@@ -33,16 +33,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what the engine reports to the {@link History}. */
+/** Writes the engine's events to the {@link History}. */
 final class EventRecorder implements MessageObserver, QueueListener, PushObserver {
 
-    /** The system attribute in which a topic, or a standard queue of SQS, keeps the message group. */
+    /** The system attribute that holds the message group in topics and SQS standard queues. */
     private static final String MESSAGE_GROUP = "MessageGroupId";
 
     private final History history;
     private final Clocks clocks;
 
-    /** The queues that were used since the start, by id. */
+    /** The queues used since the server started, by ID. */
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
 
     EventRecorder(History history, Clocks clocks) {
@@ -120,7 +120,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         add(queue, events);
     }
 
-    /** On FIFO queues, receipts have the sequence number instead of the id. */
+    /** On FIFO queues, a receipt holds the sequence number instead of the message ID. */
     private static LoggedEvent settled(EventType type, long now, Queue queue, Receipt receipt, long visibleAt) {
         LoggedMessage message = queue.isFifo()
                 ? logged(0, receipt.id(), receipt.messageGroup(), null, Attributes.NONE)
@@ -191,7 +191,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                         .toList());
     }
 
-    /** Which messages the consumer groups had is found out when someone reads the log. */
+    /** Logs one event for the whole purge. {@link EventReader} works out which messages it affected. */
     private void purged(Queue queue, List<ConsumerGroup> consumerGroups) {
         if (!consumerGroups.isEmpty() && queues.containsKey(queue.id())) {
             long now = clocks.now(queue.account());
@@ -200,7 +200,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         }
     }
 
-    /** Why a subscription was skipped is found out when someone reads the log. */
+    /** Logs the skipped subscriptions without a reason; {@link SourceNames#reason} works that out on demand. */
     @Override
     public void published(Topic topic, Publication publication, List<Subscription> subscriptions) {
         long time = publication.publishedAt();
@@ -231,7 +231,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                 List.of(new LoggedEvent(EventType.DEDUPLICATED, now, source, logged(originalId, draft))));
     }
 
-    /** Confirmations do not count as pushes, and their content is left out, because it holds a secret. */
+    /** Logs a confirmation only if it failed, and without its content, which holds a secret token. */
     @Override
     public void ended(Push push, Push.Outcome outcome, @Nullable String reason) {
         String why = reason == null ? "" : reason;
@@ -274,7 +274,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                 reason);
     }
 
-    /** Keeps the system attributes, because they decide which text the filter of a subscription sees. */
+    /** Keeps the system attributes, because they determine which text a subscription's filter is applied to. */
     private static LoggedMessage logged(long id, Publication.Draft draft) {
         Attributes attributes = draft.attributes();
         return new LoggedMessage(

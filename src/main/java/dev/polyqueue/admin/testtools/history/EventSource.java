@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Where an event happens: in some consumer groups of a queue, or for some subscriptions of a topic. */
 public sealed interface EventSource {
 
-    /** The dialect that the queue or the topic is stored with. */
+    /** The provider that the queue or topic belongs to. */
     Dialect dialect();
 
-    /** The API under which people know it. */
+    /** The API that users know it by: SNS for an AWS topic. */
     default Dialect api() {
         return dialect();
     }
@@ -23,13 +23,16 @@ public sealed interface EventSource {
 
     String region();
 
-    /** One source for each consumer group or subscription; itself if it has none. */
+    /** Splits this into one source for each consumer group or subscription. Returns itself if it has none. */
     List<? extends EventSource> split();
 
-    /** Is equal for the same consumer groups or subscriptions, even if their queue was changed or purged in between. */
+    /**
+     * A key that is equal for the same consumer groups or subscriptions, even if their queue was changed or purged in
+     * between.
+     */
     Object identity();
 
-    /** @param consumerGroups empty if the message has reached none */
+    /** @param consumerGroups empty if the message reached no consumer group */
     record InQueue(Queue queue, List<ConsumerGroup> consumerGroups) implements EventSource {
 
         public InQueue(Queue queue, ConsumerGroup consumerGroup) {
@@ -45,7 +48,7 @@ public sealed interface EventSource {
             return new InQueue(queue, List.of());
         }
 
-        /** Whether it is a dead-letter queue that is part of its source queue, as in OCI. */
+        /** Whether this is a dead-letter queue that is part of its source queue, as in OCI. */
         public boolean isDeadLetterGroup() {
             return !consumerGroups.isEmpty() && consumerGroups.get(0).isDeadLetterGroup();
         }
@@ -81,7 +84,9 @@ public sealed interface EventSource {
                     consumerGroups.stream().map(ConsumerGroup::name).toList());
         }
 
-        /** Every event is looked up by its source, so this does not read the whole definition of the queue. */
+        /**
+         * Hashes only the ID, because the source is looked up for every event and the whole definition would be slow.
+         */
         @Override
         public int hashCode() {
             return Long.hashCode(queue.id());
@@ -97,8 +102,8 @@ public sealed interface EventSource {
     }
 
     /**
-     * @param topic as it was then, so that its filters can be asked later why they did not select a message
-     * @param subscriptions empty if the message is for none
+     * @param topic the topic at the time of the event, so that its filters can later explain why they skipped a message
+     * @param subscriptions empty if the message went to no subscription
      */
     record InTopic(Topic topic, List<Subscription> subscriptions) implements EventSource {
 
@@ -137,7 +142,10 @@ public sealed interface EventSource {
                     topic.key(), subscriptions.stream().map(Subscription::name).toList());
         }
 
-        /** Every event is looked up by its source, so this does not read the definitions of topic and subscriptions. */
+        /**
+         * Hashes only identities and IDs, because the source is looked up for every event and the definitions would be
+         * slow.
+         */
         @Override
         public int hashCode() {
             int hash = System.identityHashCode(topic);

@@ -1,15 +1,17 @@
 package dev.polyqueue.admin.testtools.history;
 
-/** What happened to a message. */
+/** The kinds of events in the life of a message. */
 public enum EventType {
     /** Accepted from a sender or a topic, or moved here as a dead letter or by a redrive. */
     SENT("sent"),
-    /** Not accepted, because its deduplication ID had been used before. The message is the earlier one. */
+    /**
+     * Dropped as a duplicate, because its deduplication ID was already used. The event refers to the original message.
+     */
     DEDUPLICATED("deduplicated"),
     /** Accepted, but given to no consumer group because no filter selected it. */
     DROPPED("dropped"),
     RECEIVED("received"),
-    /** Hidden for longer. */
+    /** Its visibility timeout was changed to a value above zero. */
     EXTENDED("extended"),
     /** Made visible again by a consumer. */
     RELEASED("released"),
@@ -24,15 +26,15 @@ public enum EventType {
     PURGED("purged"),
     /** Accepted by a topic. */
     PUBLISHED("published"),
-    /** Not given to some subscriptions, such as those whose filter does not select it. One event stands for all of them. */
+    /** Not delivered to some subscriptions, for example because of their filters. One event covers all of them. */
     SKIPPED("skipped"),
     /** Accepted by the endpoint of a subscription. */
     PUSHED("pushed"),
-    /** One attempt to push has failed. */
+    /** A push attempt failed. */
     PUSH_FAILED("pushFailed"),
-    /** Follows the failure after which there is no further attempt. The message may be in a dead-letter queue now. */
+    /** Follows the last failed attempt. The message may now be in a dead-letter queue. */
     PUSH_ABANDONED("pushAbandoned"),
-    /** One attempt to push a confirmation to a subscriber has failed. */
+    /** An attempt to push a confirmation to a subscriber failed. */
     CONFIRMATION_FAILED("confirmationFailed");
 
     private final String label;

@@ -14,36 +14,36 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event in a response.
+ * An event in the life of a message.
  *
- * @param number grows with every event and request
- * @param type what happened in a queue: {@code sent} (also the arrival of a dead letter), {@code deduplicated}, {@code dropped},
+ * @param number its position among all events and requests
+ * @param type in a queue: {@code sent} (also for the arrival of a dead letter), {@code deduplicated}, {@code dropped},
  *     {@code received}, {@code extended}, {@code released}, {@code deadLettered}, {@code redriven}, {@code deleted},
- *     {@code expired} or {@code purged}; or in a topic: {@code published}, {@code deduplicated}, {@code skipped} (one event for
- *     all subscriptions that did not select the message or are not confirmed), {@code pushed}, {@code pushFailed},
- *     {@code pushAbandoned} or {@code confirmationFailed}
- * @param time by the clock of the account
- * @param api the API that the queue or the topic belongs to: {@code SQS}, {@code SNS}, {@code OCI} or {@code MNS}
- * @param queue absent in events of topics. The dead-letter queue of an OCI queue has its name followed by {@code -dlq}
- * @param queueKey selects the queue in the console's requests: its name, or the last part of its OCID
- * @param consumerGroup in OCI, the display name of the consumer group, or of that whose dead-letter queue it is. Absent if a message
- *     was sent to several
- * @param consumerGroups those that a message was sent to, if there are several
- * @param subscription the name of the one that the message was pushed to, or of the only one that was skipped or selected by
- *     the request. In SNS, the last part of its ARN
- * @param subscriptionName what people call that subscription: in SNS, the name of its queue or else its endpoint
- * @param endpoint that of the subscription, without a password
- * @param messageId as the API shows it; absent if unknown
- * @param body absent if the message was sent before the server's start
- * @param decodedBody what is inside the body, if that is Base64 or an envelope
- * @param attributes by name, in Base64 if they are binary
+ *     {@code expired} or {@code purged}. In a topic: {@code published}, {@code deduplicated}, {@code skipped} (one
+ *     event for all subscriptions that did not select the message or are not confirmed), {@code pushed},
+ *     {@code pushFailed}, {@code pushAbandoned} or {@code confirmationFailed}
+ * @param time by the account's clock
+ * @param api the API of the queue or topic: {@code SQS}, {@code SNS}, {@code OCI} or {@code MNS}
+ * @param queue the queue's name; absent in topic events. An OCI dead-letter queue has its source queue's name followed
+ *     by {@code -dlq}
+ * @param queueKey identifies the queue in console requests: its name, or the last part of its OCID
+ * @param consumerGroup in OCI, the consumer group's display name, also for events in its dead-letter queue. Absent if
+ *     the message was sent to several
+ * @param consumerGroups the consumer groups that the message was sent to, if there are several
+ * @param subscription the subscription's name, if a push or skip concerns exactly one subscription or the request
+ *     selects one. In SNS, the last part of its ARN
+ * @param subscriptionName a readable name for that subscription: in SNS, its queue's name or else its endpoint
+ * @param endpoint the subscription's endpoint, without a password
+ * @param messageId the ID as the API shows it; absent if unknown
+ * @param body absent if the message was sent before the server started
+ * @param decodedBody the content of a body that is Base64 or an envelope
+ * @param attributes the message attributes by name; binary values are in Base64
  * @param visibleAt when the message becomes visible
- * @param receiveCount how often the message had been received
- * @param client address of the client that received the message
- * @param deadLetterQueue where the message is now
- * @param attempt the number of this attempt to push the message, from 1
- * @param reason why the push failed, why nothing was sent, or why subscriptions were skipped. Of several skipped ones, it
- *     names the first ten
+ * @param receiveCount the message's receive count at the time of the event
+ * @param client the address of the client that received the message
+ * @param deadLetterQueue the queue that the message was moved to
+ * @param attempt the number of this push attempt, starting at 1
+ * @param reason why the push failed, why nothing was sent, or why subscriptions were skipped (for at most ten of them)
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EventView(
@@ -115,7 +115,7 @@ public record EventView(
                 names.reason(event));
     }
 
-    /** The same event without what is true of all events of its message. */
+    /** Returns a copy without the message's ID, group, body and attributes, which are the same in all of its events. */
     public EventView withoutMessage() {
         return new EventView(
                 number,

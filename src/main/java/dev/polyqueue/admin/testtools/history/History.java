@@ -18,24 +18,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest events of all messages that this node has seen since its start, in memory. When they need more than the given number
- * of bytes, the oldest are dropped.
+ * An in-memory history of the message events on this server since it started. The oldest events are dropped when the
+ * history exceeds its size limit.
  */
 public final class History implements AccountState, ServerState {
 
-    /** Beyond this number, the account that was not used for the longest time is forgotten. */
+    /** Beyond this number, the least recently used account is evicted. */
     static final int MAX_ACCOUNTS = 10_000;
 
     private static final int MAX_CHUNK = 1 << 20;
     private static final int MIN_CHUNKS = 16;
 
-    /** For how many messages to know that their content was written, as a power of 2. It is written again for the others. */
+    /**
+     * The table of messages whose content is already in the log has 2 to this power slots. Content that the table has
+     * lost track of is simply written again.
+     */
     private static final int WRITTEN_BITS = 15;
 
     private final class Account {
         EventLog log = new EventLog(maxChunk, chunks::add);
 
-        /** Has the events since the last reset. Kept while someone listens. */
+        /** Caches the decoded events since the last reset, for as long as the account has listeners. */
         @Nullable
         EventReader reader;
     }
@@ -43,16 +46,19 @@ public final class History implements AccountState, ServerState {
     private final long maxBytes;
     private final int maxChunk;
 
-    /** In the order of their last use. */
+    /** In order of last use. */
     private final Map<String, Account> accounts = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** The parts of all logs in the order of their creation. */
+    /** The chunks of all logs, oldest first. */
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
 
-    /** By account, so that an event costs nothing for the checks of other tests. The lists never change. */
+    /** By account, so that an event does not wake the checks of other tests. The lists are immutable. */
     private final Map<String, List<Runnable>> listeners = new HashMap<>();
 
-    /** The ids of messages whose content was written, and the numbers of the events that have it, by a hash of the id. */
+    /**
+     * A hash table of the messages whose content is already in the log: their IDs, and the numbers of the events that
+     * hold the content.
+     */
     private final long[] writtenIds = new long[1 << WRITTEN_BITS];
 
     private final long[] writtenNumbers = new long[1 << WRITTEN_BITS];
@@ -64,28 +70,32 @@ public final class History implements AccountState, ServerState {
         this.maxChunk = (int) Math.min(MAX_CHUNK, maxBytes / MIN_CHUNKS);
     }
 
-    /** The latest number that an event or a request has got; 0 if there was none. */
+    /** The latest number assigned to an event or request; 0 if there was none. */
     public synchronized long lastNumber() {
         return lastNumber;
     }
 
-    /** @throws InvalidRequestException if a cursor lies in the future, so that a check after it could not see anything */
+    /** @throws InvalidRequestException if the cursor is in the future, where a check could not see any events */
     public void checkCursor(@Nullable Long after) {
         if (after != null && after > lastNumber()) {
-            throw new InvalidRequestException("after must be the cursor of an earlier response of this server, not " + after);
+            throw new InvalidRequestException(
+                    "after must be the cursor of an earlier response of this server, not " + after);
         }
     }
 
-    /** Takes a number for something else that happens, such as a request, so that it can be put in order with events. */
+    /**
+     * Assigns a number to something that is not an event, such as a request, so that it can be ordered among the
+     * events.
+     */
     public synchronized long nextNumber() {
         return ++lastNumber;
     }
 
     /**
-     * The latest events with higher numbers than the given one, in their order. Reads only the ends of logs, so that it can be called
-     * often, and therefore may not know the content of a message that was sent long before.
+     * Returns the latest events after the given number, oldest first. It reads only the end of each log, so it is cheap
+     * enough to call often, but may lack the content of messages that were sent much earlier.
      *
-     * @param names null for all accounts
+     * @param names the accounts; null for all
      */
     List<MessageEvent> latest(long number, @Nullable Set<String> names, int limit) {
         long until;
@@ -113,28 +123,28 @@ public final class History implements AccountState, ServerState {
                 .toList();
     }
 
-    /** What {@link #lastNumber} was at the last reset of an account; 0 if there was none. */
+    /** The value of {@link #lastNumber} at the account's last reset; 0 if there was none. */
     public synchronized long resetAt(String name) {
         Account account = accounts.get(name);
         return account == null ? 0 : account.log.resetAt();
     }
 
-    /** The events of some accounts since the last reset of each, in their order. */
+    /** Returns the events since each account's last reset, oldest first. */
     public List<MessageEvent> sinceReset(Set<String> names) {
         return read(names, this::resetAt);
     }
 
     /**
-     * The events of some accounts in their order. None is missing between them, and later calls find only higher numbers.
+     * Returns the accounts' events, oldest first. The result has no gaps: any event that it lacks gets a higher number.
      *
-     * @param after tells for each account the number of the last event that is not wanted
+     * @param after returns, for each account, the event number after which to start
      */
     List<MessageEvent> read(Set<String> names, ToLongFunction<String> after) {
         long until = lastNumber();
         return inOrder(names.stream().map(name -> read(name, after.applyAsLong(name))), until);
     }
 
-    /** Reads the log of an account while others write to it. */
+    /** Reads an account's log. Decoding happens outside the lock, so that writers are not held up. */
     private List<MessageEvent> read(String name, long after) {
         EventReader reader = new EventReader();
         List<Chunk> written;
@@ -152,25 +162,28 @@ public final class History implements AccountState, ServerState {
         return reader.read(written, after);
     }
 
-    /** Whether events of an account with higher numbers than the given one were dropped, because there was no memory for them. */
+    /** Whether any of the account's events after the given number was dropped for lack of memory. */
     synchronized boolean isIncomplete(String name, long number) {
         Account account = accounts.get(name);
         return account != null && account.log.droppedUntil() > number;
     }
 
-    /** Whether that is so in any account. */
+    /** Like {@link #isIncomplete(String, long)}, for all accounts. */
     synchronized boolean isIncomplete(long number) {
         return accounts.values().stream().anyMatch(account -> account.log.droppedUntil() > number);
     }
 
-    /** The events of a message in their order. */
+    /** Returns a message's events, oldest first. */
     List<MessageEvent> of(String name, long messageId) {
         return read(name, 0).stream()
                 .filter(event -> event.message().id() == messageId)
                 .toList();
     }
 
-    /** The clients that were the last to receive messages, by the id of the message. Reads no more of the log than necessary. */
+    /**
+     * Returns the address of the client that last received each message, by message ID. Reads the log backwards, and
+     * stops when all are found.
+     */
     Map<Long, String> lastClients(String name, Set<Long> messageIds) {
         List<Chunk> written;
         synchronized (this) {
@@ -192,9 +205,10 @@ public final class History implements AccountState, ServerState {
     }
 
     /**
-     * Runs an action after each new event of some accounts. Returns what ends that.
+     * Registers an action that runs after new events in the accounts.
      *
-     * @param action called by the thread that reports the events, so it must return immediately
+     * @param action called on the thread that reports the events, so it must return immediately
+     * @return a callback that unregisters the action
      */
     public synchronized Runnable listen(Set<String> names, Runnable action) {
         for (String name : names) {
@@ -219,12 +233,15 @@ public final class History implements AccountState, ServerState {
         }
     }
 
-    /** Whether a check or a stream waits for events of an account. */
+    /** Whether a check or a stream is waiting for the account's events. */
     public synchronized boolean hasListeners(String name) {
         return listeners.containsKey(name);
     }
 
-    /** Marks where {@link #sinceReset} begins. Earlier events stay, because a test that has failed links to them. */
+    /**
+     * Marks where {@link #sinceReset} starts. Earlier events are kept, because the failure message of a test links to
+     * them.
+     */
     @Override
     public synchronized void reset(Set<String> names) {
         for (String name : names) {
@@ -234,7 +251,7 @@ public final class History implements AccountState, ServerState {
         }
     }
 
-    /** Numbers go on, so that no cursor is ever valid twice. */
+    /** Keeps the number counter, so that an old cursor never points at new events. */
     @Override
     public synchronized void clear() {
         accounts.clear();
@@ -243,7 +260,7 @@ public final class History implements AccountState, ServerState {
         bytes = 0;
     }
 
-    /** Forgets the events of an account with higher numbers than the given one. */
+    /** Discards the account's events after the given number. */
     public synchronized void returnTo(long number, String name) {
         Account account = accounts.get(name);
         if (account != null) {
@@ -259,7 +276,7 @@ public final class History implements AccountState, ServerState {
         }
     }
 
-    /** Adds events of an account, which readers see all at once. */
+    /** Adds events to an account's log. Readers see all of them or none. */
     void add(String name, List<LoggedEvent> events) {
         if (events.isEmpty()) {
             return;

@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 
-/** Records what the engine reports. */
+/** Records the engine's message events. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnTestTools
 class HistoryConfiguration {
@@ -24,7 +24,7 @@ class HistoryConfiguration {
         return new EventRecorder(history, clocks);
     }
 
-    /** What the engine reports to. */
+    /** Sends the engine's events to both the metrics and the history. */
     @Bean
     @Primary
     MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder) {

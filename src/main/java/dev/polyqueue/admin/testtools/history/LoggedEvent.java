@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event as it is written to an {@link EventLog}. The content of a message is written with its first event only.
+ * An event as it is written to an {@link EventLog}. A message's content is written only with its first event.
  *
  * @param detail empty if there is none
  * @see MessageEvent
@@ -28,22 +28,22 @@ record LoggedEvent(
 
     private static final EventType[] TYPES = EventType.values();
 
-    /** The size of all numbers and lengths. */
+    /** An upper bound for the size of an event's fixed-size fields and length prefixes. */
     private static final int FIXED_BYTES = 72;
 
     /**
-     * What an event says about its message.
+     * The message of an event.
      *
      * @param id 0 if only its sequence number is known
      * @param sequence 0 if unknown
-     * @param origin id of the message that this one is a copy of, or 0
+     * @param origin the ID of the message that this one was copied from, or 0
      * @param messageGroup empty if there is none
-     * @param body null if it was written before, or is unknown
+     * @param body null if it was already written, or is unknown
      */
     record LoggedMessage(
             long id, long sequence, long origin, String messageGroup, byte @Nullable [] body, Attributes attributes) {
 
-        /** A message of which nothing else is known. */
+        /** A message of which only the ID is known. */
         LoggedMessage(long id) {
             this(id, 0, 0, "", null, Attributes.NONE);
         }
@@ -60,7 +60,7 @@ record LoggedEvent(
         return new LoggedEvent(type, time, source, known, visibleAt, attempts, detail);
     }
 
-    /** The number of bytes that {@link #write} needs at most. */
+    /** An upper bound for the number of bytes that {@link #write} needs. */
     int maxBytes() {
         int bytes = FIXED_BYTES + maxBytes(detail) + maxBytes(message.messageGroup);
         for (Attribute attribute : message.attributes.user()) {
@@ -72,7 +72,7 @@ record LoggedEvent(
         return bytes + (message.body == null ? 0 : message.body.length);
     }
 
-    /** @param sourceIndex stands for its source */
+    /** @param sourceIndex the position of the event's source in the chunk's source list */
     void write(ByteBuffer to, int sourceIndex) {
         to.put((byte) type.ordinal()).putLong(time).putInt(sourceIndex);
         to.putLong(message.id).putLong(message.sequence).putLong(message.origin);
@@ -98,7 +98,7 @@ record LoggedEvent(
         write(detail, to);
     }
 
-    /** Reads everything in the order in which it was written. */
+    /** Reads an event. The arguments must stay in the order in which {@link #write} writes the fields. */
     static LoggedEvent read(ByteBuffer from, List<EventSource> sources) {
         return new LoggedEvent(
                 TYPES[from.get()],

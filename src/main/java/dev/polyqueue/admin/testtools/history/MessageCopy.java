@@ -6,15 +6,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A message in one consumer group of a queue, or on its way to one subscription of a topic.
+ * The state of a message in one consumer group of a queue, or for one subscription of a topic.
  *
  * @param arrival the number of its first event there
- * @param last the latest event of the message there
- * @param receives how often it was received there
+ * @param last its latest event there
+ * @param receives its receive count there
  */
 public record MessageCopy(EventSource source, long arrival, MessageEvent last, int receives) {
 
-    /** The copies of all messages that the events are about, as they are now. */
+    /** Returns the current state of every copy of the messages that the events refer to. */
     public static List<MessageCopy> of(List<MessageEvent> events) {
         return events.stream()
                 .map(MessageEvent::message)
@@ -23,7 +23,7 @@ public record MessageCopy(EventSource source, long arrival, MessageEvent last, i
                 .toList();
     }
 
-    /** Those of them that are in certain consumer groups or subscriptions. */
+    /** Like {@link #of}, limited to the given consumer groups or subscriptions. */
     public static List<MessageCopy> in(List<EventSource> sources, List<MessageEvent> events) {
         Set<Object> wanted = sources.stream().map(EventSource::identity).collect(Collectors.toSet());
         return of(events).stream()
@@ -35,13 +35,13 @@ public record MessageCopy(EventSource source, long arrival, MessageEvent last, i
         return last.message();
     }
 
-    /** Whether it is still to be consumed or pushed. */
+    /** Whether the message still has to be consumed or pushed. */
     public boolean isPending() {
         return !last.type().isEnd()
                 && !(source instanceof InTopic topic && topic.subscriptions().isEmpty());
     }
 
-    /** @param now epoch milliseconds of the clock of the account */
+    /** @param now the account's time, in epoch milliseconds */
     public boolean isInFlight(long now) {
         return (last.type() == EventType.RECEIVED || last.type() == EventType.EXTENDED) && last.visibleAt() > now;
     }

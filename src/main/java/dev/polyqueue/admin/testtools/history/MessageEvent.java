@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that happened to a message.
  *
- * @param number grows with every event on this node; the messages of a purge share one
- * @param time epoch milliseconds of the clock of the account
- * @param visibleAt when the message becomes visible, in epoch milliseconds; 0 if that does not apply
- * @param attempts how often the message had been received, or its push had been attempted
- * @param detail the address of the client that received the message, or why its push failed, or the tag of a
- *     skipped message; else null
+ * @param number increases with every event on this server; all events of one purge share a number
+ * @param time epoch milliseconds of the account's clock
+ * @param visibleAt when the message becomes visible, in epoch milliseconds; 0 if not applicable
+ * @param attempts the receive count, or the number of push attempts
+ * @param detail the receiving client's address, the reason for a failed push, or a skipped message's tag; otherwise
+ *     null
  */
 public record MessageEvent(
         long number,
@@ -25,7 +25,9 @@ public record MessageEvent(
         int attempts,
         @Nullable String detail) {
 
-    /** A {@code skipped} event for only some of its subscriptions, of which there may be none. Any other event as it is. */
+    /**
+     * Limits a {@code skipped} event to the matching subscriptions, possibly none. Other events are returned unchanged.
+     */
     public MessageEvent narrowedTo(Predicate<Subscription> wanted) {
         if (type != EventType.SKIPPED || !(source instanceof InTopic in)) {
             return this;

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What happened to messages, as far as this node knows. */
+/** Queries the message events that this server has recorded. */
 @Component
 @ConditionalOnTestTools
 public final class MessageHistory {
@@ -28,13 +28,13 @@ public final class MessageHistory {
     }
 
     /**
-     * The events of a message in their order, including those in the queues that it was dead-lettered from.
+     * Returns a message's events, oldest first, including those in the queues that it was dead-lettered from.
      *
      * @param queue the queue that it is or was in
      */
     public List<EventView> of(Queue queue, long messageId) {
         List<MessageEvent> events = history.of(queue.account(), messageId);
-        Set<Long> arrivals = events.stream() // each says the same as the event before it
+        Set<Long> arrivals = events.stream() // these only repeat the deadLettered event before them
                 .filter(event -> event.type() == EventType.DEAD_LETTERED)
                 .map(event -> event.number() + 1)
                 .collect(Collectors.toSet());
@@ -44,7 +44,7 @@ public final class MessageHistory {
                 .toList();
     }
 
-    /** The latest pushes to a subscription and the messages that it skipped, in their order. */
+    /** Returns a subscription's latest push and skip events, oldest first. */
     public List<EventView> latest(Topic topic, Subscription subscription, int limit) {
         Predicate<Subscription> isIt = each -> each.id() == subscription.id();
         List<MessageEvent> events = history.read(Set.of(topic.account()), name -> 0).stream()
@@ -59,27 +59,27 @@ public final class MessageHistory {
                 .toList();
     }
 
-    /** The addresses of the clients that were the last to receive messages of a queue, by the id of the message, as far as known. */
+    /** Returns the address of the client that last received each message, by message ID, where it is known. */
     public Map<Long, String> lastClients(Queue queue, Set<Long> messageIds) {
         return history.lastClients(queue.account(), messageIds);
     }
 
-    /** The latest number that an event or a request has got; 0 if there was none. */
+    /** The latest number assigned to an event or request; 0 if there was none. */
     public long lastNumber() {
         return history.lastNumber();
     }
 
     /**
-     * An event that is described only on demand, since that decodes its body.
+     * An event whose view is built on demand, because building it decodes the body.
      *
      * @param number its position among all events and requests
      */
     public record NumberedEvent(long number, Supplier<EventView> view) {}
 
     /**
-     * The latest events with higher numbers than the given one, the oldest first, whether before or after a reset.
+     * Returns the latest events after the given number, oldest first, ignoring resets.
      *
-     * @param accounts null for all
+     * @param accounts null for all accounts
      */
     public List<NumberedEvent> after(long number, @Nullable Set<String> accounts, int limit) {
         return history.latest(number, accounts, limit).stream()
@@ -88,9 +88,9 @@ public final class MessageHistory {
     }
 
     /**
-     * Whether events with higher numbers than the given one were dropped, because there was no memory for them.
+     * Whether any event after the given number was dropped for lack of memory.
      *
-     * @param accounts null for all
+     * @param accounts null for all accounts
      */
     public boolean isIncomplete(long number, @Nullable Set<String> accounts) {
         return accounts == null
@@ -99,9 +99,9 @@ public final class MessageHistory {
     }
 
     /**
-     * The latest events of a message in their order.
+     * Returns a message's latest events, oldest first.
      *
-     * @param messageId as its API shows it
+     * @param messageId the ID as its API shows it
      */
     public List<EventView> of(String account, String messageId, int limit) {
         List<MessageEvent> events = history.read(Set.of(account), name -> 0).stream()

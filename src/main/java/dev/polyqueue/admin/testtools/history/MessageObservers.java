@@ -13,7 +13,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 
-/** Reports everything to two observers. */
+/** Forwards every event to two observers. */
 record MessageObservers(MessageObserver first, MessageObserver second) implements MessageObserver {
 
     @Override

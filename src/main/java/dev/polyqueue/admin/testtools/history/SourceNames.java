@@ -27,10 +27,10 @@ import org.springframework.stereotype.Component;
 @ConditionalOnTestTools
 public final class SourceNames {
 
-    /** Ends the name of a dead-letter queue that is part of its source queue, as it ends its OCID. */
+    /** The suffix in the name and OCID of a dead-letter queue that is part of its source queue. */
     private static final String DEAD_LETTERS = "-dlq";
 
-    /** For how many subscriptions a {@code skipped} event gives the reason. */
+    /** The most subscriptions for which a {@code skipped} event gives a reason. */
     private static final int MAX_REASONS = 10;
 
     private final ApiNames apis;
@@ -48,12 +48,12 @@ public final class SourceNames {
                 : ((InTopic) source).topic().key().name();
     }
 
-    /** A name that no other queue of its API and region has: in OCI, the last part of its OCID. */
+    /** A name that is unique within the queue's API and region: in OCI, the last part of its OCID. */
     public String uniqueName(InQueue source) {
         return source.queue().key().name() + suffix(source);
     }
 
-    /** The name of the dead-letter queue of a queue that has one. */
+    /** The name of the source's dead-letter queue, which it must have. */
     String deadLetterQueue(InQueue source) {
         Redrive redrive = source.queue().settings().redrive();
         String other = redrive == null ? null : redrive.deadLetterQueue();
@@ -64,7 +64,10 @@ public final class SourceNames {
         return source.isDeadLetterGroup() ? DEAD_LETTERS : "";
     }
 
-    /** What tells it from others with its name, and may follow that name after an {@code @}: API, region and compartment. */
+    /**
+     * The qualifiers that may follow a name after an {@code @} to make it unambiguous: the API, the region and, in OCI,
+     * the compartment.
+     */
     public List<String> qualifiers(EventSource source) {
         String compartment = source instanceof InQueue in && source.dialect() == Dialect.OCI
                 ? apis.of(in.queue()).attributes(in.queue()).get("compartmentId")
@@ -74,7 +77,7 @@ public final class SourceNames {
                 : List.of(source.api().name(), source.region(), compartment);
     }
 
-    /** Whether a text is its name, its name with a qualifier, or its OCID. */
+    /** Whether the text is the source's name, its name with a qualifier, or its OCID. */
     public boolean isNamed(EventSource source, String text) {
         String name = name(source);
         if (text.equals(name)) {
@@ -90,14 +93,20 @@ public final class SourceNames {
         return text.equals(lastPart) || text.endsWith("." + lastPart);
     }
 
-    /** The display names of its consumer groups, or of those whose dead letters it has; none in APIs without them. */
+    /**
+     * The display names of the source's consumer groups; empty in APIs without them. A dead-letter group has the name
+     * of its consumer group.
+     */
     public List<String> consumerGroups(EventSource source) {
         return source instanceof InQueue in && apis.of(in.queue()) instanceof ConsumerGroupActions api
                 ? owners(in).map(owner -> api.groupName(in.queue(), owner)).toList()
                 : List.of();
     }
 
-    /** Whether a text is the display name or the OCID of one of its {@link #consumerGroups}, or {@code primary}. */
+    /**
+     * Whether the text names one of the source's {@link #consumerGroups}: by display name, by OCID or as
+     * {@code primary}.
+     */
     public boolean hasConsumerGroup(EventSource source, String text) {
         return consumerGroups(source).contains(text)
                 || source instanceof InQueue in
@@ -115,14 +124,17 @@ public final class SourceNames {
                         .orElse(consumerGroup));
     }
 
-    /** What people call its subscriptions. */
+    /** The readable names of the source's subscriptions. */
     public List<String> subscriptions(InTopic source) {
         return source.subscriptions().stream()
                 .map(subscription -> name(source, subscription))
                 .toList();
     }
 
-    /** A subscription of SNS has a random name, so it goes by that of its queue, or by its endpoint. */
+    /**
+     * A subscription's readable name. SNS generates random names, so there the queue's name or the endpoint is used
+     * instead.
+     */
     String name(InTopic source, Subscription subscription) {
         if (source.api() != Dialect.SNS) {
             return subscription.name();
@@ -135,7 +147,7 @@ public final class SourceNames {
         return HttpAddress.withoutPassword(subscription.endpoint().address());
     }
 
-    /** Whether a text is the name of a subscription, what people call it, its endpoint, or its ARN. */
+    /** Whether the text is the subscription's name, readable name, endpoint or ARN. */
     public boolean isNamed(InTopic source, Subscription subscription, String text) {
         return text.equals(subscription.name())
                 || text.equals(subscription.endpoint().address())
@@ -143,7 +155,7 @@ public final class SourceNames {
                 || text.startsWith("arn:") && text.endsWith(":" + subscription.name());
     }
 
-    /** Why the subscriptions of an event did not get its message; null if they did, or if that is unknown. */
+    /** Why the event's subscriptions did not get the message; null if they did, or if the reason is unknown. */
     public @Nullable String reason(MessageEvent event) {
         if (!(event.source() instanceof InTopic in)) {
             return null;
@@ -174,7 +186,10 @@ public final class SourceNames {
                 .orElse("it does not select the message");
     }
 
-    /** For texts, such as "orders", "orders (consumer group billing)" or "topic news (subscription mail)". */
+    /**
+     * A label for failure messages, such as "orders", "orders (consumer group billing)" or "topic news (subscription
+     * mail)".
+     */
     public String label(EventSource source) {
         if (source instanceof InTopic in) {
             return "topic " + name(in)
@@ -188,7 +203,7 @@ public final class SourceNames {
         return names.size() == 1 ? " (" + kind + " " + names.get(0) + ")" : "";
     }
 
-    /** The id of the message of an event as its API shows it; null if unknown. */
+    /** The event's message ID as its API shows it; null if unknown. */
     @Nullable
     public String messageId(MessageEvent event) {
         long id = event.message().id();

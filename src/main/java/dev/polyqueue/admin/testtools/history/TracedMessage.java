@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A message with its events, which share it. One thread at a time may add events, while others read. */
+/**
+ * A message and its events, which all refer to this one instance. One thread at a time may add events while others
+ * read.
+ */
 public final class TracedMessage {
 
     private final long id;
@@ -33,7 +36,7 @@ public final class TracedMessage {
         return id;
     }
 
-    /** Its number in the FIFO queue that it was last seen in; 0 if unknown. */
+    /** Its sequence number in the FIFO queue where it was last seen; 0 if unknown. */
     long sequence() {
         return sequence;
     }
@@ -59,13 +62,13 @@ public final class TracedMessage {
         events.add(event);
     }
 
-    /** Forgets its oldest event; true if it was the last one. */
+    /** Removes its oldest event, and returns whether none is left. */
     synchronized boolean forgetOldest() {
         events.remove();
         return events.isEmpty();
     }
 
-    /** What has become of it in each consumer group or subscription that it has reached, in this order. */
+    /** Returns the message's state in each consumer group or subscription that it has reached, in order of arrival. */
     synchronized List<MessageCopy> copies() {
         Map<Object, MessageCopy> copies = new LinkedHashMap<>();
         for (MessageEvent event : events) {

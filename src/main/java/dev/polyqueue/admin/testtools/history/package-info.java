@@ -1,4 +1,4 @@
-/** What happened to the messages of each account: records the events that the engine reports, and reads them back. */
+/** The message history of each account: records the engine's events and reads them back. */
 @NullMarked
 package dev.polyqueue.admin.testtools.history;
 

@@ -33,14 +33,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest requests to the queue APIs that this node has answered, refused ones included, in memory. A request belongs
- * to the account of its caller, and also to that of its queue.
+ * An in-memory journal of the latest requests to the queue APIs that this server has answered, including refused ones.
+ * A request is listed under the caller's account and under the account that owns its queue.
  */
 public final class RequestJournal implements CallListener, AccountState, ServerState {
 
     public static final String UNKNOWN_ACTION = "unknown";
 
-    /** How many lines a summary has at most, and how many of them are for requests that went wrong. */
+    /** The most lines in a summary, and the most of them that describe requests that went wrong. */
     private static final int MAX_LINES = 8;
 
     private static final int MAX_UNUSUAL_LINES = 5;
@@ -55,7 +55,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     private final Supplier<ApiNames> apis;
     private final RequestLog log;
 
-    /** Bounded like the connections of the server. */
+    /** Bounded by the server's connection limit. */
     private final Map<ApiCall, Poll> polls = new HashMap<>();
 
     /** @param apis not called before the first request */
@@ -96,7 +96,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         boolean isReceive = apis.get().isReceive(call.dialect(), call.action());
         CallEntries entries = call.entries();
         Integer count = entries.count();
-        // MNS reports with an error that there is no message
+        // MNS reports an empty receive as an error.
         boolean foundNothing = isReceive && count != null && count == 0 && status != 0 && !isInjected(hitBy);
         ApiError error = foundNothing || status == 0
                 ? null
@@ -107,7 +107,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         String queue = Redaction.name(call.knownQueueName());
         String topic = Redaction.name(call.topicName());
         Instant time = Instant.ofEpochMilli(clocks.now(account));
-        synchronized (this) { // so that no request appears with a lower number than one that has been read
+        synchronized (this) { // keeps entries in number order, so that cursors miss none
             long number = history.nextNumber();
             RequestView request = new RequestView(
                     number,
@@ -146,7 +146,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     private String accountOf(ApiCall call) {
         try {
             return call.account();
-        } catch (RuntimeException refused) { // the account that the request names is why it has failed
+        } catch (RuntimeException refused) { // the request failed because its account is invalid
             return apis.get().of(call.dialect().owner()).defaultAccount();
         }
     }
@@ -156,7 +156,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         return owner == null || owner.equals(account) ? account : owner;
     }
 
-    /** Hides the requests of some accounts so far from checks and lists. They remain for the console. */
+    /** Hides the accounts' earlier requests from checks and lists. The console still shows them. */
     @Override
     public synchronized void reset(Set<String> accounts) {
         log.mark(accounts, history.lastNumber());
@@ -173,10 +173,10 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     }
 
     /**
-     * The requests with higher numbers than the given one, in their order, whether or not there was a reset since. An entry
-     * for several empty receives counts all of them.
+     * Lists the requests after the given number, oldest first, ignoring resets. An entry for several empty receives
+     * keeps its full count.
      *
-     * @param accounts null for all
+     * @param accounts null for all accounts
      */
     public synchronized List<RequestView> after(long number, @Nullable Set<String> accounts) {
         List<RequestView> found = new ArrayList<>();
@@ -189,9 +189,9 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     }
 
     /**
-     * Whether requests with higher numbers than the given one were dropped, because there was no memory for them.
+     * Whether any request after the given number was dropped for lack of memory.
      *
-     * @param accounts null for all
+     * @param accounts null for all accounts
      */
     public synchronized boolean isIncomplete(long number, @Nullable Set<String> accounts) {
         return accounts == null
@@ -200,14 +200,18 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     }
 
     /**
-     * Some requests.
+     * The result of {@link #select}.
      *
      * @param cursor all later requests have higher numbers
-     * @param incomplete whether some were dropped, because there was no memory for them
+     * @param incomplete whether some requests were dropped for lack of memory
      */
     public record Selection(List<RequestView> requests, long cursor, boolean incomplete) {}
 
-    /** @param after the number after which to begin; null for the last reset of each account */
+    /**
+     * Lists the accounts' requests, oldest first.
+     *
+     * @param after only requests after this number; null to start at each account's last reset
+     */
     public synchronized Selection select(Set<String> accounts, @Nullable Long after) {
         Map<String, Long> numbers = new HashMap<>();
         accounts.forEach(account -> numbers.put(account, after == null ? log.mark(account) : after));
@@ -217,28 +221,34 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         return new Selection(log.after(numbers), history.lastNumber(), incomplete);
     }
 
-    /** The number at the last reset of some accounts, the earliest if they differ; 0 if there was none. */
+    /** The journal's position at the accounts' last reset, the earliest if they differ; 0 if there was no reset. */
     public synchronized long mark(Set<String> accounts) {
         return accounts.stream().mapToLong(log::mark).min().orElse(0);
     }
 
-    /** Whether any client has ever called one of some accounts, even if it has not been answered yet. */
+    /** Whether any client has ever called one of the accounts, including receives that are still waiting. */
     public synchronized boolean isUsed(Set<String> accounts) {
         return log.usages(accounts).findAny().isPresent();
     }
 
-    /** Whether any client has ever asked for messages of one of some accounts and was not refused, even if it still waits. */
+    /**
+     * Whether any client has ever made a receive in one of the accounts that was not refused, including one that is
+     * still waiting.
+     */
     public synchronized boolean hasReceived(Set<String> accounts) {
         return log.usages(accounts).anyMatch(usage -> usage.received);
     }
 
-    /** Whether a client has called an account lately. */
+    /** Whether a client has called the account within the given time. */
     public synchronized boolean wasUsedWithin(String account, Duration time) {
         long now = System.nanoTime();
         return log.usages(Set.of(account)).anyMatch(usage -> now - usage.lastUseNanos < time.toNanos());
     }
 
-    /** The accounts but the given ones with a request for some queues or topics that came after a number, or that still waits. */
+    /**
+     * Finds the other accounts in which a matching queue or topic had a request after the given number, or has a
+     * waiting receive.
+     */
     public synchronized SortedSet<String> otherAccounts(
             Set<String> accounts, Predicate<String> queues, Predicate<String> topics, long after) {
         SortedSet<String> others = new TreeSet<>();
@@ -255,7 +265,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         return others;
     }
 
-    /** Whether a receive in some accounts was refused after a number, other than by a fault. */
+    /** Whether one of the accounts' receives failed after the given number, not counting injected faults. */
     public boolean hasRefusedReceive(Set<String> accounts, long after) {
         return after(after, accounts).stream()
                 .anyMatch(request -> request.outcome() == Outcome.FAILED
@@ -263,7 +273,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                         && apis.get().isReceive(request.dialect(), request.action()));
     }
 
-    /** The queue of each receive in some accounts that has begun and not been answered yet. */
+    /** The queue name of each receive that is waiting in one of the accounts. */
     public synchronized List<String> polledQueues(Set<String> accounts) {
         return polls.values().stream()
                 .filter(poll -> accounts.contains(poll.account) || accounts.contains(poll.owner))
@@ -272,8 +282,8 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     }
 
     /**
-     * The latest requests of some accounts since their reset, in a few lines for the text of a failed check. Those that
-     * failed, got no response or were hit by a fault come first. Equal ones share a line.
+     * Summarizes the accounts' latest requests since their reset, for a failure message. Requests that failed, got no
+     * response or were hit by a fault come first. Identical requests share a line.
      */
     public String summary(Set<String> accounts) {
         List<RequestView> requests = select(accounts, null).requests;
@@ -294,7 +304,10 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         return heading + "\n- " + String.join("\n- ", lines);
     }
 
-    /** Describes the latest of some requests, in their order. Equal ones share a line. */
+    /**
+     * Describes the latest of the given requests in at most {@code max} lines, oldest first. Identical requests share a
+     * line.
+     */
     public static List<String> lines(List<RequestView> requests, int max) {
         Map<String, RequestView> latestFirst = new LinkedHashMap<>();
         for (int i = requests.size() - 1; i >= 0; i--) {

@@ -15,21 +15,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest requests of all accounts, and what is known of these accounts, in a bounded number of bytes. Not thread-safe:
+ * Stores the latest requests of all accounts, and each account's usage, in bounded memory. Not thread-safe:
  * {@link RequestJournal} holds the lock.
  */
 final class RequestLog {
 
-    /** About 200 bytes each. Those that were not used for the longest time are forgotten. */
+    /** An account takes about 200 bytes. Beyond this number, the least recently used one is evicted. */
     static final int MAX_ACCOUNTS = 10_000;
 
-    /** An entry and its node in the map, without the characters of its texts. */
+    /** The estimated size of an entry and its map node, without the characters of its strings. */
     private static final int ENTRY_BYTES = 400;
 
-    /** Of how many empty receives in an entry the numbers are known. */
+    /** How many request numbers an entry for repeated empty receives remembers. */
     private static final int REPEATS = 128;
 
-    /** What outlasts the requests of an account. */
+    /** Facts about an account that are kept after its requests have been dropped. */
     static final class Usage {
         long lastUseNanos;
         boolean received;
@@ -46,8 +46,8 @@ final class RequestLog {
     }
 
     /**
-     * @param owner the account of the queue. The request belongs to that too, if it is not the caller's
-     * @param repeats if the entry stands for several receives, the numbers of the latest, as a ring
+     * @param owner the account that owns the queue; the request is also listed under it
+     * @param repeats for repeated empty receives, a ring buffer of the latest request numbers; otherwise null
      */
     private record Entry(RequestView request, String owner, long @Nullable [] repeats) {
 
@@ -66,7 +66,7 @@ final class RequestLog {
             return new Entry(next.repeated(request.firstNumber(), request.count() + 1), owner, numbers);
         }
 
-        /** The request, counting only those of its repetitions that have higher numbers. */
+        /** Returns the request, counting only its repetitions after the given number. */
         RequestView after(long number) {
             if (repeats == null || request.firstNumber() > number) {
                 return request;
@@ -79,12 +79,15 @@ final class RequestLog {
     private final long maxBytes;
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
 
-    /** The queues whose latest request is an empty receive, with its entry. */
+    /** For each queue whose latest request was an empty receive, the entry of that request. */
     private final Map<QueueName, Entry> emptyReceives = new HashMap<>();
 
     private final Map<String, Usage> usages = latestAccounts();
 
-    /** Apart from the usages, so that requests with ever new accounts cannot displace them. */
+    /**
+     * The position of each account's last reset. Kept apart from the usages, so that requests with many new accounts
+     * cannot evict it.
+     */
     private final Map<String, Long> marks = latestAccounts();
 
     private long bytes;
@@ -103,7 +106,7 @@ final class RequestLog {
         };
     }
 
-    /** @param request has a higher number than all before */
+    /** @param request must have a higher number than all earlier ones */
     void add(RequestView request, String owner, boolean isEmptyReceive) {
         QueueName queue = QueueName.of(request);
         Entry entry = new Entry(request, owner, null);
@@ -142,14 +145,14 @@ final class RequestLog {
         return droppedUntil;
     }
 
-    /** Notes that a client uses an account now. */
+    /** Records that a client is using the account now. */
     void use(String account, boolean receives) {
         Usage usage = usages.computeIfAbsent(account, unknown -> new Usage());
         usage.lastUseNanos = System.nanoTime();
         usage.received |= receives;
     }
 
-    /** The usages of those accounts that have been used. */
+    /** The usage of each given account that has been used. */
     Stream<Usage> usages(Set<String> accounts) {
         return accounts.stream().flatMap(account -> Stream.ofNullable(usages.get(account)));
     }
@@ -174,12 +177,16 @@ final class RequestLog {
         return marks.getOrDefault(account, 0L);
     }
 
-    /** Passes each request with a higher number than the given one to a consumer, with the account of its queue. */
+    /** Passes each request after the given number to the consumer, with the account that owns its queue. */
     void forEach(long after, BiConsumer<RequestView, String> consumer) {
         entries.tailMap(after, false).values().forEach(entry -> consumer.accept(entry.request, entry.owner));
     }
 
-    /** The requests of some accounts that have higher numbers than that of their account, in their order. */
+    /**
+     * Lists the accounts' requests, oldest first.
+     *
+     * @param numbers for each account, the number after which to start
+     */
     List<RequestView> after(Map<String, Long> numbers) {
         List<RequestView> found = new ArrayList<>();
         long lowest = numbers.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);

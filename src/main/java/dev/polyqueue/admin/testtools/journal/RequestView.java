@@ -9,24 +9,25 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to one of the queue APIs. It has no credentials, signatures, receipt handles or message bodies.
+ * A request to one of the queue APIs. It contains no credentials, signatures, receipt handles or message bodies.
  *
- * @param number its position among all events and requests, taken when it was answered
- * @param firstNumber the number of the first of several empty receives that this entry stands for; else {@code number}
- * @param time when it was answered, by the clock of its account
- * @param account that of the caller
+ * @param number its position among all events and requests, assigned when it was answered
+ * @param firstNumber if the entry stands for several empty receives, the number of the first; otherwise {@code number}
+ * @param time when it was answered, by the account's clock
+ * @param account the caller's account
  * @param api {@code SQS}, {@code SNS} (also for STS), {@code OCI} or {@code MNS}
- * @param action {@code unknown} if the API has no such action, or refused the request before it had read it
- * @param queue as the request names it, whether or not it exists. For OCI, the display name if it was found, else the OCID
+ * @param action {@code unknown} if the API has no such action, or refused the request before reading it
+ * @param queue the name in the request, whether or not the queue exists. For OCI, the display name if the queue was
+ *     found, otherwise the OCID
  * @param caller the client's IP address and port
  * @param status the HTTP status; 0 if there was no response
- * @param error the code of the error, or of that of the first entry that failed
- * @param errorMessage the beginning of its text, without what could be secret
+ * @param error the error code of the request, or of its first failed entry
+ * @param errorMessage the start of the error message, with possible secrets removed
  * @param fault the ID of the fault that hit it
- * @param entries how many entries a batch had, or how many messages a receive returned
- * @param failedEntries how many entries of a batch failed
- * @param count how many requests this entry stands for. Consecutive empty receives from a queue share one, which describes
- *     the latest
+ * @param entries the number of entries in a batch, or of messages that a receive returned
+ * @param failedEntries the number of failed entries in a batch
+ * @param count how many requests this entry stands for. Consecutive empty receives from a queue share one entry, which
+ *     describes the latest
  * @param durationMillis the time until the response, including the wait of a long poll
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -50,13 +51,13 @@ public record RequestView(
         long count,
         long durationMillis) {
 
-    /** How a request has ended. */
+    /** How a request ended. */
     public enum Outcome {
-        /** Also a receive that found no message, although MNS answers that with status 404. */
+        /** Includes an empty receive, although MNS answers it with status 404. */
         SUCCEEDED,
-        /** Also a batch of which only some entries failed. */
+        /** Includes a batch in which only some entries failed. */
         FAILED,
-        /** The client got no response, because of a fault or because it had left. */
+        /** The client got no response, because of a fault or because it had disconnected. */
         DROPPED;
 
         @JsonValue
@@ -69,7 +70,7 @@ public record RequestView(
         return Dialect.valueOf(api);
     }
 
-    /** This request as the latest of several. */
+    /** Returns a copy that stands for several requests, of which this one is the latest. */
     RequestView repeated(long first, long times) {
         return new RequestView(
                 number,
@@ -92,13 +93,13 @@ public record RequestView(
                 durationMillis);
     }
 
-    /** Such as {@code DeleteMessage on orders}. */
+    /** The action and its target, such as {@code DeleteMessage on orders}. */
     public String subject() {
         return (action.equals(RequestJournal.UNKNOWN_ACTION) ? "Unknown " + api + " action" : action)
                 + (queue != null ? " on " + queue : topic != null ? " on the topic " + topic : "");
     }
 
-    /** A line for the text of a failed check, such as {@code DeleteMessageBatch on orders: 1 of 3 entries failed with ...}. */
+    /** One line for a failure message, such as {@code DeleteMessageBatch on orders: 1 of 3 entries failed with ...}. */
     String describe() {
         return subject() + ": " + result() + (fault == null ? "" : " (fault " + fault + ")")
                 + (count > 1 ? ", " + count + " times" : "");

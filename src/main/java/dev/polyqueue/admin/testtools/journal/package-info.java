@@ -1,4 +1,4 @@
-/** The journal of the requests to the queue APIs, and of how they ended. */
+/** The journal of requests to the queue APIs and their outcomes. */
 @NullMarked
 package dev.polyqueue.admin.testtools.journal;
 

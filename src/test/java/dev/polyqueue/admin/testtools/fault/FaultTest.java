@@ -41,7 +41,7 @@ class FaultTest {
         Fault fault = fault(1, null, null);
 
         fault.hit();
-        fault.miss();
+        fault.undoHit();
 
         assertThat(fault.hits()).isZero();
         assertThat(fault.hit()).isTrue();

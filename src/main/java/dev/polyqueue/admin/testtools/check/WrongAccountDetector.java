@@ -20,10 +20,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Notices that the application under test uses another account than the test, so that nothing can happen in that of the test. */
+/**
+ * Detects that the application under test uses a different account than the test, whose account then sees no activity.
+ */
 @Component
 @ConditionalOnTestTools
-final class WrongAccount {
+final class WrongAccountDetector {
 
     private static final String REMEDY =
             "Give the application the credentials of the test, or let the test use the default account.";
@@ -35,10 +37,10 @@ final class WrongAccount {
     private final History history;
     private final Set<String> defaultAccounts;
 
-    /** Whether all requests come from one test run. On other servers, a request may have nothing to do with the test. */
+    /** Whether all requests come from one test run. On a shared server, a request may be unrelated to the test. */
     private final boolean isEphemeral;
 
-    WrongAccount(
+    WrongAccountDetector(
             RequestJournal journal,
             QueueService queues,
             TopicService topics,
@@ -55,9 +57,10 @@ final class WrongAccount {
     }
 
     /**
-     * Fails a check that something has not happened if it could not have happened. {@link Reports} adds why.
+     * Fails a check that nothing happened if the application uses another account, where the check would pass
+     * vacuously. {@link Reports} adds the explanation.
      *
-     * @param finding such as "there is no sent event in orders"
+     * @param finding the check's claim, such as "there is no sent event in orders"
      */
     void refuse(Set<String> accounts, String finding) {
         if (evidence(accounts).isPresent()) {
@@ -65,7 +68,10 @@ final class WrongAccount {
         }
     }
 
-    /** Sentences that say why the application is evidently in another account; empty if it is not. May block for the database. */
+    /**
+     * Explains the evidence that the application uses another account; empty if there is none. May block on the
+     * database.
+     */
     Optional<String> evidence(Set<String> accounts) {
         if (journal.hasReceived(accounts)) {
             return Optional.empty();
@@ -86,13 +92,16 @@ final class WrongAccount {
                 + own + ". " + REMEDY);
     }
 
-    /** The {@link #evidence}, or else what suggests the same without proving it. */
+    /** Returns the {@link #evidence}, or else a weaker sign of the same problem. */
     Optional<String> hint(Set<String> accounts) {
         return evidence(accounts)
                 .or(() -> journal.hasReceived(accounts) ? Optional.empty() : refusedInDefaultAccount(accounts));
     }
 
-    /** Clients that look for their queue in a list, as Apache Camel does, never name it if they do not find it. */
+    /**
+     * Reports that every receive was refused. Clients that look up their queue in a list, such as Apache Camel, never
+     * name it in a request if it is not listed.
+     */
     private Optional<String> refusedReceives(Set<String> accounts) {
         if (!journal.hasRefusedReceive(accounts, journal.mark(accounts)) || !hasMessages(accounts)) {
             return Optional.empty();
@@ -139,7 +148,7 @@ final class WrongAccount {
                 .findFirst();
     }
 
-    /** The number at the last reset, or else that of the first request. */
+    /** The journal's position at the last reset, or else the number of the accounts' first request. */
     private long startOfTest(Set<String> accounts) {
         long reset = journal.mark(accounts);
         return reset > 0
