@@ -1,120 +1,132 @@
 /**
- * Gives the tests of a file an account on a Polyqueue server. Call it once, at the top of the file, under Jest, Vitest or
+ * Gives a test file an account on a Polyqueue server. Call it once, at the top of the file, under Jest, Vitest or
  * node:test.
  *
- * When it returns, the server is running and the AWS_* variables point at the account, so load the application after it. After
- * each test, it fails the test if a fault has hit nothing, or adds the latest events and requests to a failure, and resets the
- * account. After the file, it deletes the account and restores the variables. It raises the runner's timeout to a minute.
+ * When it returns, the server is running and the AWS_* variables point at the account, so load the application after
+ * the call. It raises the runner's timeout to a minute.
  *
- * From the import of this package until the call, and after the file, AWS SDKs have dummy keys, and SQS, SNS and STS an endpoint
- * that nobody answers.
+ * After each test, it fails the test if a fault hit no request, adds the latest events and requests to a failure, and
+ * resets the account. After the file, it deletes the account and restores the variables.
+ *
+ * Between the import of this package and the call, and again after the file, AWS SDKs get dummy keys and an unreachable
+ * endpoint for SQS, SNS and STS.
  */
 export function usePolyqueue(options?: AccountOptions): Polyqueue;
 
-/** Creates an account for concurrent tests and other runners, and sets no hooks or variables. Close it when you are done. */
+/**
+ * Creates an account without installing hooks or setting variables, for concurrent tests and other runners. Close it
+ * when you are done.
+ */
 export function createAccount(options?: AccountOptions): Polyqueue;
 
-/** A check has failed. The message says what happened instead, and links to the console. */
+/** A failed check. The message explains what happened instead, and links to the console. */
 export class CheckFailed extends Error {}
 
-/** With a unit, such as '300ms', '30s', '15m', '14d' or 'PT15M'. */
+/** A duration with a unit, such as '300ms', '30s', '15m', '14d' or 'PT15M'. */
 export type Duration = string;
 
 export interface AccountOptions {
-  /** A file that declares queues: a path relative to the working directory, or a file URL. */
+  /** A queue file: a path relative to the working directory, or a file URL. */
   queues?: string | { readonly href: string };
-  /** The accounts of all credentials that name no account, for an application whose credentials cannot be changed. */
+  /** Uses the default accounts instead of a new one, for an application whose credentials cannot be changed. */
   account?: 'default';
-  /** How long a reset waits for messages in flight: by default POLYQUEUE_RESET_TIMEOUT, or else 3 seconds. */
+  /** How long a reset waits for in-flight messages. Default: POLYQUEUE_RESET_TIMEOUT, or 3 seconds. */
   resetTimeout?: Duration;
-  /** The server, with name:password@ of an operator if it has logins. By default POLYQUEUE_URL; without that, one is started. */
+  /**
+   * The server's URL, with an operator's name:password@ if it has logins. Default: POLYQUEUE_URL. If neither is set, a
+   * server is started.
+   */
   url?: string;
 }
 
 /**
  * An account on a Polyqueue server.
  *
- * No check receives or changes a message. Checks see what has happened since the last reset, and reject with CheckFailed. A
- * wrong call rejects with a TypeError.
+ * Checks see everything since the last reset, and never receive or change a message. A failed check rejects with
+ * CheckFailed, and an invalid call with a TypeError.
  */
 export interface Polyqueue {
-  /** Twelve digits, or 'default'. */
+  /** The twelve-digit account ID, or 'default'. */
   readonly account: string;
-  /** The URL for the clients of all three APIs. */
+  /** The endpoint for the clients of all APIs. */
   readonly endpoint: string;
   readonly region: string;
-  /** For SQS, SNS and MNS. */
+  /** The access key for SQS, SNS and MNS. */
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  /** For OCI. */
+  /** The tenancy OCID for OCI Queue. */
   readonly tenancyId: string;
-  /** The variables that point SQS, SNS and STS at this account and hide the user's own credentials. */
+  /** The environment variables that point SQS, SNS and STS at this account and hide the user's own credentials. */
   readonly environment: Record<string, string>;
-  /** The same as options: new SQSClient(polyqueue.aws) */
+  /** The endpoint, region and credentials as AWS SDK client options: new SQSClient(polyqueue.aws) */
   readonly aws: { endpoint: string; region: string; credentials: { accessKeyId: string; secretAccessKey: string } };
 
-  /** Returns the URL of an SQS queue that exists. */
+  /** Returns the URL of an existing SQS queue. */
   queueUrl(name: string): string;
-  /** Returns the OCID of an OCI queue that exists. */
+  /** Returns the OCID of an existing OCI queue. */
   queueId(name: string): string;
 
   /**
-   * Waits until something has happened, and returns the events. The type is 'sent' by default, or 'published' for a topic.
+   * Waits for matching events and returns them. The default type is 'sent', or 'published' for a topic.
+   *
    * @example await polyqueue.expect('invoices', 'sent', { fields: { orderId: '42' }, exactly: 1 })
    */
   expect(source: Source, type?: EventType, options?: EventCriteria & Count): Promise<QueueEvent[]>;
   expect(source: Source, options: EventCriteria & Count): Promise<QueueEvent[]>;
 
-  /** Checks that something, by default a send, has not happened by the time the account is quiet. */
+  /** Waits for the account to become idle, then checks that no event matches. The default type is as for expect. */
   expectNone(source: Source, type?: EventType, options?: EventCriteria & Pick<Count, 'settle'>): Promise<void>;
   expectNone(source: Source, options: EventCriteria & Pick<Count, 'settle'>): Promise<void>;
 
-  /** Returns what has happened so far, oldest first. */
+  /** Returns the matching events so far, oldest first. */
   events(source?: Source, type?: EventType, options?: EventCriteria): Promise<QueueEvent[]>;
   events(source: Source, options: EventCriteria): Promise<QueueEvent[]>;
 
   /**
-   * Waits until requests have been answered, and returns them. An action covers its batch form.
+   * Waits until matching requests have been answered, and returns them. An action also matches its batch form.
+   *
    * @example await polyqueue.expectRequest('DeleteMessage', { queue: 'orders', outcome: 'failed' })
    */
   expectRequest(action: string, options?: RequestCriteria & Count): Promise<LoggedRequest[]>;
   expectRequest(options: RequestCriteria & Count): Promise<LoggedRequest[]>;
 
-  /** Returns the requests so far, refused ones too, oldest first. */
+  /** Returns the matching requests so far, including refused ones, oldest first. */
   requests(action?: string, options?: RequestCriteria): Promise<LoggedRequest[]>;
   requests(options: RequestCriteria): Promise<LoggedRequest[]>;
 
-  /** Waits until no message of a queue is visible, delayed or in flight. */
+  /** Waits until the queue has no visible, delayed or in-flight messages. */
   awaitIdle(queue: string, options?: Wait): Promise<void>;
 
   /**
-   * Makes the next matching request go wrong. An action covers its batch form. The test fails if the fault hits nothing.
+   * Applies a fault to the next matching request. An action also matches its batch form. The test fails if the fault
+   * hits no request.
+   *
    * @example await polyqueue.inject('DeleteMessage', { queue: 'orders', error: true })
    * @example await polyqueue.inject({ queue: 'orders', duplicate: true })
    */
   inject(action: string, options: FaultOptions): Promise<Fault>;
   inject(options: FaultOptions): Promise<Fault>;
 
-  /** Fails if a fault has hit no request. usePolyqueue calls this after a test that has not failed. */
+  /** Fails if a fault has hit no request. usePolyqueue calls this after each passing test. */
   verifyFaults(): Promise<void>;
 
-  /** Returns the time of the account. */
+  /** Returns the current time on the account's clock. */
   now(): Promise<Date>;
 
   /**
-   * Moves the server's clock for this account, but no timer of the application. Resolves when everything that is due by then
-   * has happened, with the numbers of messages that became visible and have expired.
+   * Moves the account's clock forward; the application's own timers are not affected. Resolves once everything due by
+   * then has happened, with the numbers of messages that became visible or expired.
    */
   advance(by: Duration): Promise<{ now: string; visible: number; expired: number }>;
 
   /**
-   * Lets one visibility timeout after the other pass, each after a delivery, until a message is dead-lettered. Fails if the
-   * message is deleted or nobody receives it. The option wait applies to each delivery.
+   * Moves the clock past the visibility timeout after each delivery, until a message is dead-lettered. Fails if the
+   * message is deleted or nobody receives it. The wait option applies to each delivery.
    */
   advanceUntilDeadLettered(
     queue: string,
     options?: Wait & {
-      /** Of an OCI queue. */
+      /** The display name of an OCI consumer group. */
       consumerGroup?: string;
       /** The real time that the consumer gets to delete the message, 1.5 seconds by default. */
       processingTime?: Duration;
@@ -123,17 +135,17 @@ export interface Polyqueue {
 
   /** Stops the clock. It can still be advanced. */
   freeze(): Promise<void>;
-  /** Lets the clock continue from the time that it shows. */
+  /** Restarts the clock from its current time. */
   resume(): Promise<void>;
 
-  /** Saves all queues, topics and messages, until the next reset. */
+  /** Saves all queues, topics and messages under a name. The snapshot lasts until the next reset. */
   snapshot(name: string): Promise<void>;
-  /** Returns to a snapshot. Clients stay connected. */
+  /** Restores a snapshot. Clients stay connected. */
   restore(name: string): Promise<void>;
 
   /**
-   * Waits until no message is in flight, removes messages, faults and snapshots, and returns to real time. Queues stay.
-   * Resolves to the number of messages that were still in flight when it gave up waiting.
+   * Waits until no message is in flight, removes messages, faults and snapshots, and returns to real time. Queues are
+   * kept. Resolves to the number of messages that were still in flight when the wait ended.
    */
   reset(): Promise<number>;
 
@@ -144,7 +156,7 @@ export interface Polyqueue {
   close(): void;
 }
 
-/** The name of a queue, or a topic. */
+/** A queue or a topic. A plain string is a queue name. */
 export type Source = string | { queue: string } | { topic: string };
 
 export type EventType =
@@ -153,20 +165,20 @@ export type EventType =
   | 'published' | 'skipped' | 'pushed' | 'pushFailed' | 'pushAbandoned' | 'confirmationFailed';
 
 export interface Wait {
-  /** The longest time to wait: by default POLYQUEUE_TIMEOUT, or else 10 seconds. */
+  /** The longest time to wait. Default: POLYQUEUE_TIMEOUT, or 10 seconds. */
   wait?: Duration;
 }
 
 export interface Count extends Wait {
-  /** How many there must be, 1 by default. */
+  /** The minimum number of matches, 1 by default. */
   atLeast?: number;
-  /** Instead, counts when the account has become quiet, so that one too many is noticed. */
+  /** The exact number of matches, instead of atLeast. Counted once the account is idle, to catch extra ones. */
   exactly?: number;
-  /** How long exactly waits for the account to become quiet, 3 seconds by default. */
+  /** How long `exactly` waits for the account to become idle, 3 seconds by default. */
   settle?: Duration;
 }
 
-/** Bodies also match inside Base64 and envelopes. */
+/** Body criteria also look inside Base64 and envelopes. */
 export interface EventCriteria {
   /** Values in a JSON body by path, such as { orderId: '42', 'customer.emails.0': 'a@b.example' }. */
   fields?: Record<string, unknown>;
@@ -176,21 +188,21 @@ export interface EventCriteria {
   messageId?: string;
   messageGroup?: string;
   consumerGroup?: string;
-  /** Its name, its ARN, its endpoint or the name of its queue. */
+  /** The subscription's name, ARN, endpoint or queue name. */
   subscription?: string;
-  /** Only what came after the event or request with this number. */
+  /** Matches only events after the event or request with this number. */
   after?: number;
 }
 
-/** Something that has happened to a message. */
+/** An event in the life of a message. */
 export interface QueueEvent {
   number: number;
   type: EventType;
-  /** By the clock of the account, in ISO 8601. */
+  /** The time on the account's clock, in ISO 8601. */
   time: string;
   account: string;
   api: string;
-  /** Absent in the events of topics. */
+  /** Absent in topic events. */
   queue?: string;
   consumerGroup?: string;
   topic?: string;
@@ -199,9 +211,9 @@ export interface QueueEvent {
   endpoint?: string;
   messageId?: string;
   messageGroup?: string;
-  /** Absent if the message was sent before the server's start. */
+  /** Absent if the message was sent before the server started. */
   body?: string;
-  /** What is inside Base64 or an envelope. */
+  /** The body with Base64 and envelopes removed. */
   decodedBody?: string;
   attributes?: Record<string, string>;
   visibleAt?: string;
@@ -213,18 +225,18 @@ export interface QueueEvent {
   reason?: string;
 }
 
-/** A request has also failed if only some entries of its batch have. */
+/** A batch request counts as failed even if only some of its entries failed. */
 export type Outcome = 'succeeded' | 'failed' | 'dropped';
 
 export interface RequestCriteria {
   queue?: string;
   topic?: string;
   outcome?: Outcome;
-  /** The code of an error. */
+  /** The API's error code. */
   error?: string;
-  /** Only requests that this fault has hit. */
+  /** Matches only requests that this fault hit. */
   fault?: Fault;
-  /** Only what came after the event or request with this number. */
+  /** Matches only requests after the event or request with this number. */
   after?: number;
 }
 
@@ -242,38 +254,38 @@ export interface LoggedRequest {
   outcome: Outcome;
   error?: string;
   errorMessage?: string;
-  /** The ID of the fault that has hit it. */
+  /** The ID of the fault that hit the request. */
   fault?: string;
   entries?: number;
   failedEntries?: number;
   durationMillis: number;
 }
 
-/** One of error, drop, duplicate and reorder, a delay, or both. */
+/** Set one of error, drop, duplicate and reorder, or a delay, or one of them with a delay. */
 export interface FaultOptions {
-  /** By default, all. */
+  /** Limits the fault to this queue. By default, it applies to all. */
   queue?: string;
-  /** Instead of a queue. It hits requests such as Publish. */
+  /** Limits the fault to requests for this topic, such as Publish. Use it instead of queue. */
   topic?: string;
-  /** A code of the API, such as 'RequestThrottled', or true for one that its SDKs do not retry. */
+  /** An API error code, such as 'RequestThrottled', or true for an error that the SDKs do not retry. */
   error?: string | true;
   /** With an error, fails only that many entries of a batch. */
   entries?: number;
-  /** Makes the request take longer. */
+  /** Delays the request. */
   delay?: Duration;
-  /** Closes the connection before the work is done, or after it. */
+  /** Closes the connection, before or after the request is executed. */
   drop?: 'before' | 'after-commit';
   /** Delivers a received message again, even if it is deleted. */
   duplicate?: boolean;
   /** Delivers the next message after the one that follows it. */
   reorder?: boolean;
-  /** How many requests it hits, 1 by default. */
+  /** The number of requests to hit, 1 by default. */
   times?: number;
-  /** Instead of times, from 0 to 1. */
+  /** The chance of hitting each request, from 0 to 1. Use it instead of times. */
   probability?: number;
-  /** Selects the same requests each time. */
+  /** The random seed for probability; the same seed selects the same requests. */
   seed?: number;
-  /** 10 minutes by default. A reset ends it too. */
+  /** The fault's lifetime, 10 minutes by default. A reset also ends it. */
   expiresIn?: Duration;
 }
 

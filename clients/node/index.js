@@ -9,7 +9,7 @@ const { beforeJestTests, detectRunner } = require('./lib/runners');
 /** Long enough for several checks and their explanations. */
 const TEST_TIMEOUT_MILLIS = 60_000;
 
-// Jest runs no hook of a file that fails to load or whose tests are all skipped, so the last file may be open still
+// Jest runs no hooks for a file that fails to load or has only skipped tests, so the previous file may still be open
 if (shared.fileEnv !== process.env) shared.endFile?.();
 // Static imports run before usePolyqueue can, and an application may start to poll when it is imported
 const releaseProcess = shared.endFile ? () => {} : isolate();
@@ -50,7 +50,7 @@ function usePolyqueue(options) {
       running = Math.max(0, running - 1);
       const last = running === 0;
       try {
-        // A check is unfinished if the test has timed out or forgotten to await it. Its explanation is still wanted
+        // A check is unfinished if the test timed out or did not await it. Its explanation is still useful
         const unfinished = last ? await unfinishedCalls(polyqueue) : undefined;
         if (failures.length === 0) {
           if (unfinished) throw unfinished;

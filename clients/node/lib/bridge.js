@@ -1,12 +1,12 @@
 'use strict';
-// All input and output happens in a worker thread. So usePolyqueue can be synchronous, which sets the variables before the
-// application is loaded and outside any timeout, and neither fake timers nor mocks of HTTP affect the test tools.
+// All I/O happens in a worker thread. This lets usePolyqueue be synchronous, so that it sets the variables before the
+// application is loaded and outside any timeout. It also shields the test tools from fake timers and HTTP mocks.
 
 const path = require('node:path');
 const { MessageChannel, Worker, receiveMessageOnPort } = require('node:worker_threads');
 const { shared, mainProcess } = require('./main-context');
 
-/** Each task has a shorter deadline of its own. This one is for a thread that has died. */
+/** A backstop for a dead worker thread. Each task has its own deadline. */
 const THREAD_DEADLINE_MILLIS = 180_000;
 
 function post(task, argument, done) {
@@ -40,7 +40,7 @@ function runSync(task, argument) {
   const port = post(task, argument, done);
   try {
     Atomics.wait(done, 0, 0, THREAD_DEADLINE_MILLIS);
-    return unwrap(receiveMessageOnPort(port)?.message ?? { error: `The thread of polyqueue-test has not answered "${task}"` });
+    return unwrap(receiveMessageOnPort(port)?.message ?? { error: `The worker thread of polyqueue-test did not answer "${task}"` });
   } finally {
     port.close();
   }
@@ -50,7 +50,7 @@ function runSync(task, argument) {
 function serverUrl() {
   if (process.env.POLYQUEUE_URL) return process.env.POLYQUEUE_URL;
   const url = runSync('start', { ...process.env });
-  // Runners kill a worker process that is slow to exit, and complain. Its server then stops by itself a moment later
+  // Runners kill and report a worker process that is slow to exit, so a worker leaves its server to stop by itself
   if (!shared.stopsAtExit && !mainProcess.send) {
     shared.stopsAtExit = true;
     mainProcess.on('exit', () => runSync('stop'));

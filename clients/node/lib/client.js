@@ -1,6 +1,6 @@
 'use strict';
-// The test tools of an account, which index.d.ts documents. The server does the work and writes the texts, so that all clients
-// behave alike.
+// An account's test tools, documented in index.d.ts. The server does the work and writes the messages, so that all
+// clients behave alike.
 
 const { readFileSync } = require('node:fs');
 const { URL, URLSearchParams } = require('node:url');
@@ -14,7 +14,7 @@ const COUNT = ['atLeast', 'exactly', 'wait', 'settle'];
 const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'messageId', 'messageGroup', 'consumerGroup', 'subscription', 'after'];
 const REQUEST = ['queue', 'topic', 'outcome', 'error', 'fault', 'after'];
 const FAULT = ['queue', 'topic', 'error', 'entries', 'delay', 'drop', 'duplicate', 'reorder', 'times', 'probability', 'seed', 'expiresIn'];
-/** Without one of these, a check or a fault would select more than was meant. */
+/** The options that narrow a check or a fault. Silently dropping one would match more than was meant. */
 const SELECTING = [...EVENT, ...REQUEST, 'atLeast', 'exactly', 'hits'];
 const DURATIONS = ['wait', 'settle', 'delay', 'expiresIn', 'processingTime', 'resetTimeout', 'by'];
 
@@ -227,20 +227,20 @@ function resultOf({ status, text }) {
   try {
     message = JSON.parse(text).message ?? text;
   } catch {
-    // not from Polyqueue, but from a proxy, for example
+    // not JSON, so probably from a proxy
   }
   if (status === 408 || status === 409) throw new CheckFailed(message);
   throw status === 400 ? new TypeError(message) : new Error(`Polyqueue responded with ${status}: ${message}`);
 }
 
-/** Not with instanceof, because Jest gives each file its own Object. */
+/** Avoids instanceof, because Jest gives each file its own Object. */
 function kindOf(value) {
   return Object.prototype.toString.call(value).slice('[object '.length, -1);
 }
 
 /**
- * Refuses what would silently weaken a check: a misspelled option, a criterion that is undefined or cannot be sent to the server,
- * or a duration whose unit is a guess.
+ * Refuses options that would silently weaken a check: a misspelled name, a criterion that is undefined or cannot be
+ * sent to the server, or a duration without a unit.
  */
 function checked(options = {}, known) {
   if (kindOf(options) !== 'Object') throw new TypeError(`The options must be an object with any of: ${known.join(', ')}`);
@@ -257,7 +257,7 @@ function checked(options = {}, known) {
   return options;
 }
 
-/** For the arguments (text?, options?). */
+/** Splits the arguments (text?, options?). */
 function textAndOptions([first, second]) {
   if (typeof first !== 'object') return [first, second];
   if (second !== undefined) throw new TypeError('All options must be in one object');

@@ -11,13 +11,14 @@ const OVERRIDING = new RegExp(
   '^AWS_(IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE' +
     '|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)$',
 );
-/** Keys that AWS refuses, and a port on which nobody listens. */
+/** Keys that AWS refuses, and a closed port. */
 const NO_ACCOUNT = awsVariables({ endpoint: 'http://127.0.0.1:1', accessKeyId: 'polyqueue-dummy', secretAccessKey: 'polyqueue-dummy' });
 const AWS_QUEUE_HOST = /(^|\.)(sqs|sns|queue)(-fips)?\.(.+\.)?(amazonaws\.com(\.cn)?|api\.aws)$/;
 
 /**
- * Keeps AWS SDKs away from AWS while there is no account, in this process and its children. This lasts as long as the process, or
- * under Jest as long as the test file's copy of process.env. Returns a function that gives Jest's next file the original back.
+ * Keeps AWS SDKs away from AWS while there is no account, in this process and its children. This lasts as long as the
+ * process or, under Jest, the test file's copy of process.env. Returns a function that restores the original variables
+ * for Jest's next file.
  */
 function isolate() {
   shared.releaseProcess?.();
@@ -56,8 +57,8 @@ function redirectProcess(variables) {
 }
 
 /**
- * Stops the clients that variables cannot reach: those that have read the developer's keys before this package was loaded, and those
- * that take their endpoint from the URL of a real queue.
+ * Stops the clients that variables cannot reach: those that have read the developer's keys before this package was
+ * loaded, and those that take their endpoint from the URL of a real queue.
  */
 function refuseAwsQueues() {
   const { request } = https;

@@ -1,5 +1,5 @@
 'use strict';
-// Jest gives each test file its own modules, its own global object and a copy of `process`. This is what they share.
+// The state shared by all test files. Jest gives each file its own modules, global object and copy of `process`.
 
 const main = require('node:vm').runInThisContext('globalThis');
 

@@ -1,14 +1,14 @@
 'use strict';
-// What differs between test runners. Each installs these hooks:
+// One adapter per test runner. Each installs these hooks:
 //   beforeTest()
 //   afterTest({ failures, explain }), after the file's own afterEach hooks, which may hold checks
 //   afterFile(), after the file's own afterAll hooks, which may stop the application
 // and raises its default timeout to testTimeout.
 
-/** Every call in a hook has a deadline of its own, which explains more. */
+/** Generous, because every call in a hook has its own deadline with a better error message. */
 const HOOK_TIMEOUT_MILLIS = 30 * 60_000;
 
-/** An error that is only text: its stack would point into this package. */
+/** An error without a stack trace, which would only point into this package. */
 function note(text) {
   return Object.assign(new Error(text), { name: 'Polyqueue', stack: text });
 }
@@ -50,7 +50,7 @@ function forVitest({ vi, beforeEach, afterAll }) {
   };
 }
 
-/** It has no timeout by default, and a process for each file, whose exit ends the file. */
+/** node:test has no timeout by default. It runs each file in its own process, whose exit does the cleanup. */
 function forNodeTest() {
   return {
     install({ beforeTest, afterTest }) {

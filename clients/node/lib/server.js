@@ -16,8 +16,9 @@ const CONTAINER_PORT = '9324';
 const WINDOWS = process.platform === 'win32';
 
 /**
- * Starts a container of POLYQUEUE_IMAGE, or else leases a server from POLYQUEUE_JAR or from the installed jar. Either ends when its
- * standard input is closed, which also happens if this process is killed. The jar usually keeps its server for the next run.
+ * Starts a container from POLYQUEUE_IMAGE, or else leases a server from POLYQUEUE_JAR or the installed jar. Either
+ * child process exits when its standard input is closed, which also happens if this process is killed. The jar usually
+ * keeps its server for the next run.
  */
 async function startServer(env) {
   const image = env.POLYQUEUE_IMAGE;
@@ -47,7 +48,7 @@ async function startServer(env) {
   }
 }
 
-/** Not with the console, whose output passes through the main thread. That thread is blocked until the server is ready. */
+/** Avoids console, whose output passes through the main thread, which is blocked until the server is ready. */
 function notify(line) {
   try {
     writeSync(2, `${line}\n`);

@@ -4,7 +4,7 @@
 const { parentPort } = require('node:worker_threads');
 const { startServer } = require('./server');
 
-/** A promise. It keeps a failure too, so that not every test file waits for the same one. */
+/** A promise of the server. A rejection is kept too, so that later test files fail at once. */
 let server;
 
 const tasks = {
@@ -17,7 +17,7 @@ const tasks = {
     await (await server).stop();
   },
 
-  /** Not with fetch, which gives up on a response after five minutes. */
+  /** Avoids fetch, which gives up on a response after five minutes. */
   request({ endpoint, path, method, headers, body, timeout }) {
     return new Promise((resolve, reject) => {
       const fail = ({ message, code }) =>

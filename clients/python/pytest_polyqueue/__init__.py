@@ -1,5 +1,6 @@
-"""Polyqueue for pytest: the fixture ``polyqueue`` points an unchanged application at an account on a Polyqueue server,
-and has the tools to move its clock, inject faults and check what happened to its messages."""
+"""Polyqueue for pytest. The ``polyqueue`` fixture points an unchanged application at an account on a Polyqueue server,
+and provides tools to move its clock, inject faults and check what happened to its messages.
+"""
 
 from .client import CheckFailed, Fault, Polyqueue
 

@@ -1,4 +1,4 @@
-"""The test tools of an account. The server does the work and writes the texts, so that all clients behave alike."""
+"""An account's test tools. The server does the work and writes the messages, so that all clients behave alike."""
 
 import base64
 import datetime
@@ -23,39 +23,39 @@ ENDPOINT_VARIABLES = ("AWS_ENDPOINT_URL_SQS", "AWS_ENDPOINT_URL_SNS", "AWS_ENDPO
 
 
 class CheckFailed(AssertionError):
-    """A check has failed. The text says what happened instead, and links to the console."""
+    """A failed check. The message explains what happened instead, and links to the console."""
 
 
 class Polyqueue:
-    """An account on a Polyqueue server. The fixture ``polyqueue`` is one; ``with Polyqueue(url) as p`` makes another.
+    """An account on a Polyqueue server. Use the ``polyqueue`` fixture, or create one: ``with Polyqueue(url) as p``.
 
-    No check receives or changes a message. Checks see what has happened since the last reset, and wait at most
-    ``wait``: by default ``POLYQUEUE_TIMEOUT``, or else 10 seconds. Events and requests are dictionaries with the keys
-    of the HTTP API, such as ``messageId``.
+    Checks see everything since the last reset, and never receive or change a message. They wait for at most ``wait``,
+    by default ``POLYQUEUE_TIMEOUT`` (10 seconds if unset). Events and requests are dictionaries with the keys of the
+    HTTP API, such as ``messageId``.
 
     Args:
-        url: of the server, with ``name:password@`` of an operator if it has logins.
-        queues: a file that declares queues.
-        account: "default" for the accounts of all credentials that name no account, which are reset first.
-        reset_timeout: how long a reset waits for messages in flight: by default ``POLYQUEUE_RESET_TIMEOUT``, or else
-            3 seconds.
+        url: the server's URL, with an operator's ``name:password@`` if it has logins.
+        queues: the path of a queue file.
+        account: "default" to reset and use the default accounts instead of creating a new one.
+        reset_timeout: how long a reset waits for in-flight messages. Default: ``POLYQUEUE_RESET_TIMEOUT``, or 3
+            seconds.
 
     Raises:
         CheckFailed: from a check that fails.
-        ValueError: from any call that the server refuses as wrong.
+        ValueError: from any call that the server refuses as invalid.
         ConnectionError: from any call, if the server does not respond.
     """
 
     account: str
-    """Twelve digits, or "default"."""
+    """The twelve-digit account ID, or "default"."""
     endpoint: str
-    """The URL for the clients of all three APIs."""
+    """The endpoint for the clients of all APIs."""
     region: str
     access_key_id: str
-    """For SQS, SNS and MNS."""
+    """The access key for SQS, SNS and MNS."""
     secret_access_key: str
     tenancy_id: str
-    """For OCI."""
+    """The tenancy OCID for OCI Queue."""
 
     def __init__(
         self,
@@ -94,7 +94,7 @@ class Polyqueue:
 
     @property
     def environment(self) -> dict[str, str]:
-        """The variables that point SQS, SNS and STS at this account and hide the user's own credentials."""
+        """The environment variables that point SQS, SNS and STS at this account and hide the user's own credentials."""
         return {
             **dict.fromkeys(ENDPOINT_VARIABLES, self.endpoint),
             "AWS_ACCESS_KEY_ID": self.access_key_id,
@@ -108,7 +108,7 @@ class Polyqueue:
 
     @property
     def aws(self) -> dict[str, str]:
-        """The same as arguments: ``boto3.client("sqs", **polyqueue.aws)``."""
+        """The endpoint, region and credentials as keyword arguments: ``boto3.client("sqs", **polyqueue.aws)``."""
         return {
             "endpoint_url": self.endpoint,
             "region_name": self.region,
@@ -117,11 +117,11 @@ class Polyqueue:
         }
 
     def queue_url(self, name: str) -> str:
-        """Returns the URL of an SQS queue that exists."""
+        """Returns the URL of an existing SQS queue."""
         return self._address(name, "url", "SQS")
 
     def queue_id(self, name: str) -> str:
-        """Returns the OCID of an OCI queue that exists."""
+        """Returns the OCID of an existing OCI queue."""
         return self._address(name, "id", "OCI")
 
     def _address(self, name: str, key: str, api: str) -> str:
@@ -147,17 +147,17 @@ class Polyqueue:
         settle: Duration | None = None,
         **criteria: Any,
     ) -> list[Json]:
-        """Waits until something has happened, and returns the events.
+        """Waits for matching events and returns them.
 
         ``expect("invoices", "sent", fields={"orderId": "42"}, exactly=1)``
 
         Args:
-            queue: its name. Pass ``topic`` instead for a topic.
+            queue: the queue's name. Pass ``topic`` instead for a topic.
             type: see :meth:`events`. By default "sent", or "published" for a topic.
-            at_least: how many events there must be, 1 by default.
-            exactly: instead, counts them when the account has become quiet, so that one too many is noticed.
+            at_least: the minimum number of events, 1 by default.
+            exactly: the exact number, instead of ``at_least``. Counted once the account is idle, to catch extra events.
             wait: how long to wait for them.
-            settle: how long ``exactly`` waits for the account to become quiet, 3 seconds by default.
+            settle: how long ``exactly`` waits for the account to become idle, 3 seconds by default.
             criteria: as for :meth:`events`.
         """
         selected = _event_query(queue, type or ("published" if "topic" in criteria else "sent"), **criteria)
@@ -166,21 +166,21 @@ class Polyqueue:
     def expect_none(
         self, queue: str | None = None, type: str | None = None, *, settle: Duration | None = None, **criteria: Any
     ) -> None:
-        """Checks that something, by default a send, has not happened by the time the account is quiet."""
+        """Waits for the account to become idle, then checks that no event matches. See :meth:`expect`."""
         self.expect(queue, type, exactly=0, settle=settle, **criteria)
 
     def events(self, queue: str | None = None, type: str | None = None, **criteria: Any) -> list[Json]:
-        """Returns what has happened so far, oldest first.
+        """Returns the matching events so far, oldest first.
 
         Args:
-            queue: its name.
+            queue: the queue's name.
             type: sent, deduplicated, dropped, received, extended, released, deadLettered, redriven, deleted, expired
                 or purged; for topics published, deduplicated, skipped, pushed, pushFailed, pushAbandoned or
                 confirmationFailed. Separate several with commas.
             criteria: ``fields`` (values in a JSON body by path, such as ``{"customer.id": 7}``), ``attributes``,
                 ``body``, ``body_contains``, ``message_id``, ``message_group``, ``consumer_group``, ``topic``,
                 ``subscription`` (its name, ARN or endpoint, or the name of its queue), and ``after`` (the ``number`` of
-                an event or request). Bodies also match inside Base64 and envelopes.
+                an event or request). Body criteria also look inside Base64 and envelopes.
         """
         return self._list("events", _event_query(queue, type, **criteria))
 
@@ -194,24 +194,24 @@ class Polyqueue:
         settle: Duration | None = None,
         **criteria: Any,
     ) -> list[Json]:
-        """Waits until requests have been answered, and returns them. See :meth:`requests` and :meth:`expect`.
+        """Waits for matching requests to be answered, and returns them. See :meth:`requests` and :meth:`expect`.
 
         ``expect_request("DeleteMessage", queue="orders", outcome="failed")``
         """
         return self._list("requests", _request_query(action, **criteria) | self._count(at_least, exactly, wait, settle))
 
     def requests(self, action: str | None = None, **criteria: Any) -> list[Json]:
-        """Returns the requests so far, refused ones too, oldest first.
+        """Returns the matching requests so far, including refused ones, oldest first.
 
         Args:
-            action: as the API calls it. It covers its batch form.
+            action: the API's name for the action. It also matches the batch form.
             criteria: ``queue``, ``topic``, ``outcome`` (succeeded, failed or dropped), ``error`` (a code), ``fault``
                 (a :class:`Fault` that hit the request) and ``after``.
         """
         return self._list("requests", _request_query(action, **criteria))
 
     def await_idle(self, queue: str, *, wait: Duration | None = None) -> None:
-        """Waits until no message of a queue is visible, delayed or in flight."""
+        """Waits until the queue has no visible, delayed or in-flight messages."""
         self._call("GET", f"queues/{_quote(queue)}/idle", wait=self._wait(wait))
 
     # Faults
@@ -233,24 +233,24 @@ class Polyqueue:
         seed: int | None = None,
         expires_in: Duration | None = None,
     ) -> "Fault":
-        """Makes the next matching request go wrong. The test fails if the fault hits nothing.
+        """Applies a fault to the next matching request. The test fails if the fault hits no request.
 
         ``inject("DeleteMessage", queue="orders", error=True)``, ``inject(queue="orders", duplicate=True)``
 
         Args:
-            action: as the API calls it. It covers its batch form. By default, all.
-            queue: its name. By default, all.
-            topic: instead of a queue. It hits requests such as Publish.
-            error: a code of the API, or True for one that its SDKs do not retry.
+            action: limits the fault to this API action and its batch form.
+            queue: limits the fault to this queue.
+            topic: limits the fault to requests for this topic, such as Publish. Use it instead of ``queue``.
+            error: an API error code, or True for an error that the SDKs do not retry.
             entries: with an error, fails only that many entries of a batch.
-            delay: makes the request take longer.
-            drop: closes the connection before the work is done, or after it.
+            delay: delays the request.
+            drop: closes the connection, before or after the request is executed.
             duplicate: delivers a received message again, even if it is deleted.
             reorder: delivers the next message after the one that follows it.
-            times: how many requests it hits, 1 by default.
-            probability: instead of times, from 0 to 1.
-            seed: selects the same requests each time.
-            expires_in: 10 minutes by default. A reset ends it too.
+            times: the number of requests to hit, 1 by default.
+            probability: the chance of hitting each request, from 0 to 1. Use it instead of ``times``.
+            seed: the random seed for ``probability``; the same seed selects the same requests.
+            expires_in: the fault's lifetime, 10 minutes by default. A reset also ends it.
         """
         fault = {
             "action": action,
@@ -270,21 +270,21 @@ class Polyqueue:
         return Fault(self, self._call("POST", "faults", fault)["id"])
 
     def verify_faults(self) -> None:
-        """Fails if a fault has hit no request. The fixture calls this after a test that has not failed."""
+        """Fails if a fault has hit no request. The fixture calls this after each passing test."""
         self._call("POST", "faults/verify")
 
     # The clock
 
     def now(self) -> datetime.datetime:
-        """Returns the time of the account, in UTC."""
+        """Returns the current time on the account's clock, in UTC."""
         seconds, _, fraction = self._call("GET", "clock")["now"].removesuffix("Z").partition(".")
         return datetime.datetime.fromisoformat(f"{seconds}.{fraction:0<6.6}+00:00")  # the only form for Python 3.10
 
     def advance(self, by: Duration) -> Json:
-        """Moves the server's clock for this account, but no timer of the application.
+        """Moves the account's clock forward. The application's own timers are not affected.
 
-        Returns when everything that is due by then has happened, with ``now`` and how many messages became
-        ``visible`` and have ``expired``.
+        Returns once everything due by then has happened. The result has the new time (``now``) and the numbers of
+        messages that became ``visible`` or ``expired``.
         """
         return self._call("POST", "clock/advance", {"by": _duration(by)})
 
@@ -296,13 +296,13 @@ class Polyqueue:
         wait: Duration | None = None,
         processing_time: Duration | None = None,
     ) -> Json:
-        """Lets one visibility timeout after the other pass, each after a delivery, until a message is dead-lettered.
+        """Moves the clock past the visibility timeout after each delivery, until a message is dead-lettered.
 
         Returns the number of ``deliveries`` and the ``event``. Fails if the message is deleted or nobody receives it.
 
         Args:
-            queue: its name.
-            consumer_group: of an OCI queue.
+            queue: the queue's name.
+            consumer_group: the display name of an OCI consumer group.
             wait: how long to wait for each delivery.
             processing_time: the real time that the consumer gets to delete the message, 1.5 seconds by default.
         """
@@ -319,23 +319,23 @@ class Polyqueue:
         self._call("POST", "clock/freeze")
 
     def resume(self) -> None:
-        """Lets the clock continue from the time that it shows."""
+        """Restarts the clock from its current time."""
         self._call("POST", "clock/resume")
 
     # The state of the account
 
     def snapshot(self, name: str) -> None:
-        """Saves all queues, topics and messages, until the next reset."""
+        """Saves all queues, topics and messages under a name. The snapshot lasts until the next reset."""
         self._call("POST", f"snapshots/{_quote(name)}")
 
     def restore(self, name: str) -> None:
-        """Returns to a snapshot. Clients stay connected."""
+        """Restores a snapshot. Clients stay connected."""
         self._call("POST", f"snapshots/{_quote(name)}/restore")
 
     def reset(self) -> int:
         """Waits until no message is in flight, removes messages, faults and snapshots, and returns to real time.
 
-        Queues stay. Returns how many messages were still in flight when it gave up waiting.
+        Queues are kept. Returns the number of messages that were still in flight when the wait ended.
         """
         return int(self._call("POST", "reset", wait=_duration(self._reset_timeout))["inFlight"])
 
@@ -390,7 +390,7 @@ class _Connection:
     def __init__(self, url: str) -> None:
         parts = urllib.parse.urlsplit(url)
         login, _, self._host = parts.netloc.rpartition("@")
-        # An @ after the host means that a password has a character such as /, and errors would show it as the host
+        # An @ after the host means that the password contains a character such as /, and would leak into errors
         if parts.scheme not in ("http", "https") or not self._host or url.count("@") != parts.netloc.count("@"):
             raise ValueError("The URL of Polyqueue must look like http://localhost:9324")
         self._type = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
@@ -487,7 +487,7 @@ def _duration(value: Duration | None) -> str | None:
 
 
 def _text(value: object) -> str:
-    """As the server compares it: True, None, lists and dictionaries as in JSON."""
+    """Formats a value as the server compares it: booleans, None, lists and dictionaries as JSON."""
     if value is None or isinstance(value, bool | list | tuple | dict):
         return json.dumps(value, separators=(",", ":"), ensure_ascii=False)
     return str(value)

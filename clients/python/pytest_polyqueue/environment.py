@@ -26,7 +26,7 @@ DUMMY_KEYS = {
     "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
     "AWS_EC2_METADATA_DISABLED": "true",
 }
-# Nobody listens on port 1. The path is for the reader of the SDK's error, which quotes the URL
+# Port 1 is closed. The path is a hint for whoever reads the SDK's error, which quotes the URL
 DEAD_ENDPOINT = "http://127.0.0.1:1/pytest-polyqueue-has-no-account-yet"
 AWS_ENDPOINT = re.compile(r".*\.(amazonaws\.com(\.cn)?|api\.aws)/?")
 
@@ -44,7 +44,7 @@ def dummy_keys() -> contextlib.AbstractContextManager[None]:
 
 
 def dead_endpoints() -> contextlib.AbstractContextManager[None]:
-    """Makes calls of SQS, SNS and STS fail."""
+    """Makes SQS, SNS and STS calls fail."""
     endpoints = dict.fromkeys(ENDPOINT_VARIABLES, DEAD_ENDPOINT)
     return _variables(endpoints | _proxy_exception(DEAD_ENDPOINT))
 
@@ -106,7 +106,7 @@ def keeping_keys_under_moto() -> Iterator[None]:
 
 
 def clients_without_account() -> set[Any]:
-    """The SQS and SNS clients of botocore whose requests would go to AWS or to the dead endpoint."""
+    """The botocore SQS and SNS clients whose requests would go to AWS or to the dead endpoint."""
     botocore = sys.modules.get("botocore.client")
     if botocore is None:
         return set()
@@ -126,7 +126,7 @@ def refusing_calls(clients: Iterable[Any]) -> Iterator[None]:
 
     def refuse(**_: object) -> None:
         raise RuntimeError(
-            "This client of SQS or SNS was created outside the tests that use Polyqueue, and could call AWS with your"
+            "This SQS or SNS client was created outside the tests that use Polyqueue, and could call AWS with your"
             " keys. Create it later, or add polyqueue_account = session to pytest's settings"
         )
 

@@ -22,7 +22,7 @@ from .environment import (
 from .server import Server
 
 ACCOUNT_MODES = ("test", "session", "default")
-# The options of pytest with which no test runs, so that no server is needed
+# The pytest options that run no tests, so that no server is needed
 LISTING_OPTIONS = (
     *("collectonly", "help", "version", "markers", "cacheshow"),
     *("showfixtures", "show_fixtures_per_test", "setupplan"),
@@ -30,7 +30,7 @@ LISTING_OPTIONS = (
 
 
 class Switch:
-    """A context that one hook enters and another one leaves."""
+    """A context manager that is entered in one hook and left in another."""
 
     def __init__(self, context: Callable[[], contextlib.AbstractContextManager[None]]) -> None:
         self._context = context
@@ -46,7 +46,7 @@ class Switch:
 
 
 class Run:
-    """What lasts as long as a run of pytest: the server and the account of the session. Each is made on first use."""
+    """The state of a pytest run: the server and the session's account. Each is created on first use."""
 
     def __init__(self, config: pytest.Config) -> None:
         self._config = config
@@ -125,13 +125,13 @@ ACCOUNT = pytest.StashKey[Polyqueue]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addini("polyqueue_queues", "A file that declares the queues of the tests, relative to the root directory")
+    parser.addini("polyqueue_queues", "The queue file for the tests, relative to the root directory")
     parser.addini(
         "polyqueue_account",
         "session: one account, set up before any import and reset after each test (the default with polyqueue_queues);"
-        " test: an account for each test (the default otherwise); default: the accounts of all other credentials",
+        " test: an account for each test (the default otherwise); default: the server's default accounts",
     )
-    parser.addini("polyqueue_reset_timeout", "How long a reset waits for messages in flight, such as 3s")
+    parser.addini("polyqueue_reset_timeout", "How long a reset waits for in-flight messages, such as 3s")
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -201,7 +201,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
 def pytest_fixture_setup(
     fixturedef: "pytest.FixtureDef[object]", request: pytest.FixtureRequest
 ) -> Generator[None, object, object]:
-    """Watches the fixtures of a class, module or session, which are set up before the account of a test."""
+    """Watches class, module and session fixtures, which are set up before a test's account exists."""
     run = request.config.stash[RUN]
     is_shared = request.scope != "function" and request.fixturename in run.fixture_names
     if run.mode != "test" or not is_shared or _is_installed(fixturedef.func):
@@ -232,7 +232,7 @@ def _safe_run(config: pytest.Config) -> Run:
     run = config.stash[RUN]
     if run.early_client_created:
         pytest.fail(
-            f"A client of SQS or SNS was created {run.early_client_created}, and would call AWS if the plugin let it."
+            f"An SQS or SNS client was created {run.early_client_created}, and would call AWS if the plugin let it."
             " Add polyqueue_queues = queues.yaml or polyqueue_account = session to pytest's settings, so that Polyqueue"
             " is set up before that",
             pytrace=False,
@@ -242,15 +242,15 @@ def _safe_run(config: pytest.Config) -> Run:
 
 @pytest.fixture(scope="session")
 def polyqueue_session(pytestconfig: pytest.Config) -> Polyqueue:
-    """The account that tests share, for fixtures that start an application once per module or session."""
+    """The account shared by all tests, for fixtures that start an application once per module or session."""
     return _safe_run(pytestconfig).session_account()
 
 
 @pytest.fixture
 def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
-    """The account of the test, at which the AWS_* variables point, with its clock, faults and checks.
+    """The test's account, with its clock, faults and checks. The AWS_* variables point at it.
 
-    A shared account is reset after the test, and one of the test's own is deleted.
+    After the test, a shared account is reset, and an account created for this test is deleted.
     """
     run = _safe_run(request.config)
     marker = request.node.get_closest_marker("polyqueue")
@@ -267,14 +267,14 @@ def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
 
 @pytest.fixture(autouse=True)
 def _polyqueue_first(request: pytest.FixtureRequest) -> None:
-    """Sets the account up before a test's other fixtures, whatever their order, and so ends it after them."""
+    """Sets up the account before a test's other fixtures, so that it is also torn down after them."""
     if _uses_polyqueue(request.node):
         request.getfixturevalue("polyqueue")
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
-    """Fails a test with a fault that has hit nothing, because it proves nothing."""
+    """Fails a test whose fault hit no request, because such a test proves nothing."""
     __tracebackhide__ = True
     yield
     if ACCOUNT in item.stash:
@@ -285,7 +285,7 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
 def pytest_runtest_makereport(
     item: pytest.Item, call: pytest.CallInfo[None]
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """Adds the latest events and requests to a failure, unless it is that of a check, which has them already."""
+    """Adds the latest events and requests to a failure, unless it is a failed check, which already has them."""
     report = yield
     explained = call.excinfo and call.excinfo.errisinstance(CheckFailed)
     if ACCOUNT in item.stash and report.failed and report.when != "teardown" and not explained:

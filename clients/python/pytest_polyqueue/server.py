@@ -85,7 +85,7 @@ class Server:
         raise RuntimeError(f"Polyqueue {problem}. Its output:\n{''.join(output.copy())}")
 
     def stop(self) -> None:
-        """Returns when the lease has ended, and with it a server that is not kept."""
+        """Ends the lease and waits for that. A server that is not kept stops with it."""
         assert self._process.stdin
         self._process.stdin.close()
         try:

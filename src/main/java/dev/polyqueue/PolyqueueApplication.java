@@ -13,7 +13,7 @@ import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoCon
 import org.springframework.boot.webmvc.autoconfigure.WebMvcObservationAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
 
-/** The server. {@link StartSequence} runs before its first bean is created. */
+/** The main class. {@link StartSequence} runs before the first bean is created. */
 @SpringBootApplication(
         proxyBeanMethods = false,
         exclude = {
@@ -34,15 +34,18 @@ public class PolyqueueApplication {
             System.out.print(answer);
             return;
         }
-        // The log is not set up yet, and standard output may be reserved for a log in JSON
+        // Logging is not set up yet, and standard output may be reserved for JSON logs
         System.err.println("Polyqueue is starting");
         SpringApplication application = new SpringApplication(PolyqueueApplication.class);
-        FatalErrors.endProcessOf(application);
-        application.run(withoutSystemProperties(args));
+        FatalErrors.installFor(application);
+        application.run(extractSystemProperties(args));
     }
 
-    /** Sets the arguments like {@code -Dname=value} as system properties. ElasticMQ's image takes them after the program. */
-    private static String[] withoutSystemProperties(String[] args) {
+    /**
+     * Turns {@code -Dname=value} arguments into system properties and returns the other arguments. Users of ElasticMQ's
+     * image pass such options after the program name.
+     */
+    private static String[] extractSystemProperties(String[] args) {
         List<String> others = new ArrayList<>();
         for (String argument : args) {
             if (argument.matches("(?s)-D[^=]+=.*")) {

@@ -31,14 +31,15 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * What happens before Spring creates the first bean: settings and files are checked, so that a mistake is reported at once and leaves
- * no data directory behind, and then the database starts in the background. Registered in {@code META-INF/spring.factories}.
+ * Runs the steps that precede the first bean. Settings and files are checked first, so that a mistake is reported at
+ * once and leaves no data directory behind. The database then starts in the background. Registered in
+ * {@code META-INF/spring.factories}.
  */
 final class StartSequence implements ApplicationListener<ApplicationPreparedEvent> {
 
     private static final Settings SETTINGS = new Settings(PolyqueueApplication.class);
 
-    /** Runs before Spring Boot reads the first variable. */
+    /** Hides other programs' environment variables before Spring Boot reads them. */
     @Order(Ordered.HIGHEST_PRECEDENCE)
     static final class FirstStep implements EnvironmentPostProcessor {
 
@@ -50,7 +51,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         }
     }
 
-    /** False for another application with this one on its class path. */
+    /** Returns false for another Spring application that has Polyqueue on its class path. */
     private static boolean isServer(SpringApplication application) {
         return application.getAllSources().contains(PolyqueueApplication.class);
     }

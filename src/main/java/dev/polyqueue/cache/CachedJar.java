@@ -12,8 +12,8 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's executable jar, and the two cache entries with which this Java starts it sooner: the extracted jar, and
- * a class archive (an AOT cache from Java 25 on). See "Efficient Deployments" in Spring Boot's documentation.
+ * The server's executable jar, with two cache entries that speed up its startup: the extracted jar, and a class archive
+ * (an AOT cache since Java 25). See "Efficient Deployments" in Spring Boot's documentation.
  */
 public final class CachedJar {
 
@@ -38,15 +38,15 @@ public final class CachedJar {
         return new CachedJar(jar, UserCache.open().orElse(null));
     }
 
-    /** 32 hexadecimal digits that depend on the jar's content, and not on its path or its dates. */
+    /** A checksum of the jar's content as 32 hexadecimal digits, independent of its path and timestamps. */
     public String checksum() {
         return checksum;
     }
 
     /**
-     * Returns the command that starts the server on this JVM's Java, up to the server's own arguments: {@code java
-     * <options> -jar <file>}. It uses the cache entries that are ready and intact, and otherwise the jar itself. The list
-     * can be modified.
+     * Returns the command {@code java <options> -jar <file>} for this JVM's Java, as a mutable list to which the
+     * server's arguments can be added. It uses the cache entries that are ready and intact, and otherwise the jar
+     * itself.
      */
     public List<String> command(List<String> jvmOptions) {
         List<String> command = new ArrayList<>(List.of(JAVA));
@@ -60,18 +60,18 @@ public final class CachedJar {
     }
 
     /**
-     * Starts a process of low priority that creates the missing entries, and returns at once. That process shares no
-     * pipe with this one. It may outlive this one, unless the variable {@code CI} is set.
+     * Starts a low-priority process that creates the missing entries, and returns at once. That process does not
+     * inherit this one's standard streams. It may outlive this one, unless the variable {@code CI} is set.
      *
-     * <p>Call this on every run, since it also marks the entries as used, and preferably once the server is ready, so that
-     * the two do not compete for processors.
+     * <p>Call this on every run, since it also marks the entries as used. Prefer calling it once the server is ready,
+     * so that the two do not compete for CPU.
      */
     public void prepareInBackground() {
         String ci = System.getenv("CI");
         prepare(ci != null && !ci.isEmpty());
     }
 
-    /** Like {@link #prepareInBackground}, but the preparation is always given up when this process ends. */
+    /** Like {@link #prepareInBackground}, but the preparation is always aborted when this process exits. */
     public void prepareUntilExit() {
         prepare(true);
     }
@@ -96,7 +96,9 @@ public final class CachedJar {
         return "jar-" + checksum;
     }
 
-    /** An archive fits only the build of Java that has made it, and only jars with the same path and date. */
+    /**
+     * An archive works only with the Java build that created it, and only for jars with the same path and timestamp.
+     */
     static String archiveEntry(Path extracted) {
         File modules =
                 Path.of(System.getProperty("java.home"), "lib", "modules").toFile();
@@ -110,7 +112,7 @@ public final class CachedJar {
                         Long.toString(extracted.toFile().lastModified() / 1000)));
     }
 
-    /** Reads only the jar's directory, which has the CRC-32 of each file. */
+    /** Reads only the jar's central directory, which lists the CRC-32 of each file. */
     static String checksumOf(Path jar) {
         StringBuilder files = new StringBuilder();
         try (ZipFile zip = new ZipFile(jar.toFile())) {
@@ -134,7 +136,7 @@ public final class CachedJar {
                 .filter(Files::exists);
     }
 
-    /** Java ignores an archive that does not fit its other options. It would say so on standard output. */
+    /** Also silences the warning that Java prints to standard output when it ignores an incompatible archive. */
     private static List<String> optionsToUse(Path archive) {
         return HAS_AOT_CACHE
                 ? List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off", "-Xlog:cds*=off")

@@ -18,7 +18,7 @@ final class FileTrees {
 
     private FileTrees() {}
 
-    /** Returns a line with the CRC-32, size and path of each file, except for the one with the given path. */
+    /** Returns one line per file with its CRC-32, size and path, skipping the file {@code except}. */
     static String checksums(Path top, String except) throws IOException {
         StringBuilder lines = new StringBuilder();
         byte[] buffer = new byte[BUFFER_SIZE];

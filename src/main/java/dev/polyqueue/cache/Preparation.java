@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The background process that extracts a jar into the cache, and makes its class archive in a training run. */
+/** The background process that extracts a jar into the cache, and creates its class archive in a training run. */
 final class Preparation {
 
     private static final String UNTIL_END_OF_INPUT = "--until-end-of-input";
@@ -31,7 +31,7 @@ final class Preparation {
     private static final Duration MAX_DURATION = Duration.ofMinutes(20);
     private static final Duration MAX_STOP = Duration.ofSeconds(5);
 
-    /** Variables that are meant for the tests or for their server, and that would configure the training run too. */
+    /** Variables that are meant for the tests or their server, and must not configure the training run. */
     private static final Pattern NOT_INHERITED = Pattern.compile(
             "(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL|LOADER)_.*|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS");
 
@@ -45,7 +45,7 @@ final class Preparation {
         this.cache = cache;
     }
 
-    /** @param untilExit whether the process must end with this one */
+    /** @param untilExit whether the new process must exit when this one does */
     static Process start(Path jar, UserCache cache, boolean untilExit) throws IOException {
         List<String> command = new ArrayList<>();
         if (Files.isExecutable(NICE)) {
@@ -105,7 +105,10 @@ final class Preparation {
         }
     }
 
-    /** A Java that ignores the options leaves the entry empty, so the training is not repeated on every run. */
+    /**
+     * Runs the server once to record the archive. If Java ignores the options, the entry stays empty, so that the
+     * training is not repeated on every run.
+     */
     private void train(Path extracted, Path archive) throws IOException {
         List<String> command = java(optionsToCreate(archive));
         Path files = createTemporaryDirectory();
@@ -124,7 +127,7 @@ final class Preparation {
         FileTrees.delete(files);
     }
 
-    /** The AOT cache gets no machine code, because a build service may restore it on another processor model. */
+    /** Keeps machine code out of the AOT cache, because a CI service may restore it on a different CPU model. */
     private static List<String> optionsToCreate(Path archive) {
         return CachedJar.HAS_AOT_CACHE
                 ? List.of(
@@ -153,7 +156,7 @@ final class Preparation {
             call.getOutputStream().write(("{" + members + "}").getBytes(StandardCharsets.UTF_8));
             call.getInputStream().close();
         } catch (IOException e) {
-            UserCache.failed(e); // the archive is useful without these classes too
+            UserCache.failed(e); // the archive is still useful without these classes
         }
     }
 
@@ -167,7 +170,7 @@ final class Preparation {
         Path directory = Files.createTempDirectory("polyqueue-training-");
         temporary = directory;
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            // Started by root, PostgreSQL may run as another user
+            // Under root, PostgreSQL may run as another user
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
         return directory;
@@ -175,7 +178,7 @@ final class Preparation {
 
     private void checkNotEnding() throws IOException {
         if (ending) {
-            throw new IOException("The preparation has been given up");
+            throw new IOException("The preparation was aborted");
         }
     }
 
@@ -226,7 +229,7 @@ final class Preparation {
     private static void awaitSuccess(Process process) throws IOException {
         int status = process.onExit().join().exitValue();
         if (status != 0) {
-            throw new IOException("Java has ended with the status " + status);
+            throw new IOException("Java exited with status " + status);
         }
     }
 

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The directory {@code polyqueue} in {@code $XDG_CACHE_HOME}, {@code ~/.cache} or {@code %LOCALAPPDATA%}.
  *
- * <p>An entry is a directory in its subdirectory {@code entries}. It gets its name when it is complete, and never
- * changes. It is removed after 30 days without use, unless a process that has looked it up is still running. No method
- * waits for another process, and none fails because of the cache: the caller then does without the entry.
+ * <p>An entry is a directory under {@code entries}. It is written under a temporary name, renamed when complete, and
+ * never changed. It is removed after 30 days without use, unless a process that has looked it up is still running. No
+ * method waits for another process, and none throws because of a cache problem: the entry is then reported as missing.
  */
 public final class UserCache {
 
@@ -39,7 +39,7 @@ public final class UserCache {
     private static final String INCOMPLETE = ".new";
     private static final int KEY_BYTES = 16;
 
-    /** One instance for each directory, because closing a second channel to a file releases all locks on it. */
+    /** One instance per directory, because closing a second channel to a file releases all locks on it. */
     private static final Map<Path, UserCache> OPEN = new HashMap<>();
 
     private final Path directory;
@@ -54,7 +54,7 @@ public final class UserCache {
         void writeTo(Path directory) throws IOException;
     }
 
-    /** Each entry has one byte of the lock file for each of these purposes. */
+    /** Each entry has one byte in the lock file per purpose. */
     private enum Purpose {
         USE,
         CHANGE
@@ -101,7 +101,7 @@ public final class UserCache {
         }
     }
 
-    /** Returns 32 hexadecimal digits for an entry's name, from a description of everything that it depends on. */
+    /** Hashes a description of everything that an entry depends on into 32 hexadecimal digits for its name. */
     public static String key(String description) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(description.getBytes(StandardCharsets.UTF_8));
@@ -111,12 +111,12 @@ public final class UserCache {
         }
     }
 
-    /** The directory, which only the user can enter. Files outside {@code entries} are never removed from it. */
+    /** The cache directory, accessible only to the user. The cleanup never removes files outside {@code entries}. */
     public Path directory() {
         return directory;
     }
 
-    /** Returns the directory of an entry after reading all of it. Empty if the entry is missing or damaged. */
+    /** Returns an entry's directory after verifying its checksums. Empty if the entry is missing or damaged. */
     public Optional<Path> find(String name) {
         if (!contains(name)) {
             return Optional.empty();
@@ -181,7 +181,7 @@ public final class UserCache {
         return entries.resolve(name);
     }
 
-    /** Removes the entries that nobody has used for 30 days, and the remains of interrupted attempts of that age. */
+    /** Removes entries, and the leftovers of interrupted attempts, that have been unused for 30 days. */
     void removeUnused() {
         Instant limit = Instant.now().minus(KEEP_UNUSED);
         try (Stream<Path> all = Files.list(entries)) {
@@ -223,7 +223,7 @@ public final class UserCache {
         }
     }
 
-    /** Returns null if the lock is taken. The operating system releases it however the process ends. */
+    /** Returns null if the lock is taken. The operating system releases it when the process exits or is killed. */
     private @Nullable FileLock tryLock(String name, Purpose purpose, boolean shared) throws IOException {
         long position = Integer.toUnsignedLong(name.hashCode()) * Purpose.values().length;
         try {
@@ -233,12 +233,14 @@ public final class UserCache {
         }
     }
 
-    /** The cache holds programs, so nobody else may write to it. On Windows, the user's profile is private already. */
+    /**
+     * The cache holds executables, so nobody else may write to it. On Windows, the user's profile is already private.
+     */
     private static void makePrivate(Path directory) throws IOException {
         if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return;
         }
-        // A new file shows who this user is, even if the user has no name
+        // Find the current user by creating a file, which works even if the user has no name
         Path probe = directory.resolve("owner-" + ProcessHandle.current().pid() + "-" + System.nanoTime());
         Files.createFile(probe);
         try {

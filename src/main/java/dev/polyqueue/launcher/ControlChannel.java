@@ -18,27 +18,27 @@ import java.util.Timer;
 import java.util.TimerTask;
 
 /**
- * A connection between a launcher and a kept server. It is a Unix domain socket (Windows has them too) in the user's
+ * A connection between a launcher and a kept server. It uses a Unix domain socket (also on Windows) in the user's
  * private cache directory, so neither a web page nor another user can open it. A message is a list of strings.
  */
 final class ControlChannel implements Closeable {
 
-    /** A request, answered with a {@link Status}. */
+    /** Requests the server's {@link Status}. */
     static final String STATUS = "status";
 
     /**
-     * A request, followed by the run's working directory, its {@code POLYQUEUE_QUEUES}, and how long to keep the server
-     * after the lease. The lease lasts until the connection is closed.
+     * Requests a lease. The arguments are the run's working directory, its {@code POLYQUEUE_QUEUES}, and how long to
+     * keep the server afterwards. The lease lasts until the connection is closed.
      */
     static final String LEASE = "lease";
 
-    /** An answer to {@link #LEASE}, followed by the URL. */
+    /** Grants a {@link #LEASE}. The argument is the server's URL. */
     static final String GRANTED = "granted";
 
-    /** An answer to {@link #LEASE}, followed by the text of an {@link InvalidLeaseException}. */
+    /** Refuses a {@link #LEASE}. The argument is the message of an {@link InvalidLeaseException}. */
     static final String INVALID = "invalid";
 
-    /** {@link DataOutputStream#writeUTF} takes 65,535 bytes, and a character can need three. */
+    /** {@link DataOutputStream#writeUTF} accepts at most 65,535 bytes, and a character can take three. */
     private static final int MAX_CHARACTERS = 20_000;
 
     private static final Timer DEADLINES = new Timer("control-deadlines", true);
@@ -69,7 +69,7 @@ final class ControlChannel implements Closeable {
         }
     }
 
-    /** Sends a message. Very long strings are cut. */
+    /** Sends a message. Very long strings are truncated. */
     void send(List<String> message) throws IOException {
         output.writeByte(message.size());
         for (String text : message) {
@@ -98,7 +98,7 @@ final class ControlChannel implements Closeable {
         }
     }
 
-    /** Returns when the other side has closed the connection, which the operating system does however it ends. */
+    /** Blocks until the other side closes the connection, which also happens if its process is killed. */
     void awaitClose() throws IOException {
         input.transferTo(OutputStream.nullOutputStream());
     }

@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 /** The kept server's end of the {@link ControlChannel}. It grants one lease at a time. */
 public final class ControlServer {
 
-    /** The system property in which the launcher names the socket file. Only a kept server has it. */
+    /** The system property through which the launcher passes the socket file. Only a kept server has it. */
     public static final String SOCKET_PROPERTY = "dev.polyqueue.launcher.socket";
 
-    /** The system property in which the launcher names the temporary directory that it has made for a server. */
+    /** The system property through which the launcher passes the server's temporary directory. */
     public static final String DIRECTORY_PROPERTY = "dev.polyqueue.launcher.directory";
 
     private static final System.Logger log = System.getLogger("polyqueue");
@@ -28,8 +28,8 @@ public final class ControlServer {
     public interface LeaseHandler {
 
         /**
-         * Makes the server as good as new, and returns its URL. After any failure but the one below, the launcher
-         * replaces the server.
+         * Resets the server to a fresh state, and returns its URL. On any exception other than
+         * {@link InvalidLeaseException}, the launcher replaces the server.
          *
          * @param directory the run's working directory
          * @param queueFiles the run's {@code POLYQUEUE_QUEUES}; empty if it has none
@@ -37,7 +37,7 @@ public final class ControlServer {
          */
         String beginLease(Path directory, String queueFiles);
 
-        /** Called after each {@link #beginLease}, also after one that has failed. */
+        /** Called after each {@link #beginLease}, even a failed one. */
         void endLease();
     }
 
@@ -66,12 +66,12 @@ public final class ControlServer {
         }
     }
 
-    /** Whether a run has the server now. */
+    /** Whether a test run currently holds the lease. */
     public boolean isLeased() {
         return free.availablePermits() == 0;
     }
 
-    /** Returns true if the server has had no lease for as long as it is to be kept. It then grants no more leases. */
+    /** Returns true if the server has been idle for its whole keep time. It then grants no more leases. */
     public boolean expire() {
         return idle().compareTo(keepTime) >= 0 && free.tryAcquire();
     }
@@ -96,7 +96,7 @@ public final class ControlServer {
             List<String> request = channel.receive(TIMEOUT);
             if (!request.get(0).equals(ControlChannel.LEASE)) {
                 channel.send(new Status(url, isLeased(), idle()).toMessage());
-            } else if (free.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) { // the last lease may be just ending
+            } else if (free.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) { // the last lease may be ending
                 try {
                     lease(channel, Path.of(request.get(1)), request.get(2), Duration.parse(request.get(3)));
                 } finally {

@@ -1,6 +1,6 @@
 package dev.polyqueue.launcher;
 
-/** The run has made a mistake, such as one in a queue file, for which every server would refuse the lease. */
+/** Thrown for a mistake in the test run's own configuration, such as in a queue file. Another server would not help. */
 public final class InvalidLeaseException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

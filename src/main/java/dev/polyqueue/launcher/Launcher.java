@@ -13,7 +13,7 @@ public final class Launcher {
 
     private Launcher() {}
 
-    /** Whether the arguments of the program are one of the commands. */
+    /** Whether the program's arguments name one of the commands. */
     public static boolean isCommand(String[] arguments) {
         return arguments.length > 0
                 && COMMANDS.contains(arguments[0])

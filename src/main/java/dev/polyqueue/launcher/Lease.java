@@ -19,9 +19,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command {@code lease}, which the test clients run. It gets a server for one test run, prints {@code
- * POLYQUEUE_URL=} and the URL, and exits when its standard input is closed. Lines that begin with {@code
- * POLYQUEUE_NOTICE=} are for the clients to show.
+ * The {@code lease} command, which the test clients run. It obtains a server for one test run, prints
+ * {@code POLYQUEUE_URL=} and the URL, and exits when its standard input is closed. The clients show the user any lines
+ * that begin with {@code POLYQUEUE_NOTICE=}.
  */
 final class Lease {
 
@@ -30,7 +30,7 @@ final class Lease {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration CLEAN_TIMEOUT = Duration.ofMinutes(1);
 
-    /** These shorten the start. The last one keeps a killed JVM from leaving a file. */
+    /** The first two speed up startup. The last keeps a killed JVM from leaving its hsperfdata file behind. */
     private static final List<String> JVM_OPTIONS =
             List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData");
 
@@ -39,7 +39,7 @@ final class Lease {
     private final Path jar;
     private final CachedJar cachedJar;
 
-    /** Ends the server that must not outlive this process: an ephemeral one, or one that is still starting. */
+    /** Stops a server that must not outlive this process: an ephemeral one, or one that is still starting. */
     private @Nullable Closeable cleanup;
 
     private boolean exiting;
@@ -55,9 +55,9 @@ final class Lease {
     }
 
     /**
-     * Ends this process when its input ends, even in the middle of a start.
+     * Holds a server until standard input is closed, then exits, even if the server is still starting.
      *
-     * @throws IOException if no server can be started, or if an ephemeral one ends
+     * @throws IOException if no server can be started, or if an ephemeral one exits
      */
     void holdUntilInputEnds() throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUp, "cleanup"));
@@ -104,7 +104,7 @@ final class Lease {
                 Files.write(slot.log(), new byte[0]); // so that the log does not grow with every run
                 return request(slot);
             } catch (IOException e) {
-                System.out.println("Replacing the kept server, which has granted no lease: " + e);
+                System.out.println("Replacing the kept server, which did not grant a lease: " + e);
             }
         }
         notice("Polyqueue is starting a server, and keeps it for later test runs");
@@ -136,7 +136,7 @@ final class Lease {
     }
 
     private void startKeptServer(Slot slot, String identity) throws IOException {
-        ControlServer.bind(slot.socket()).close(); // fails now, and not after the start, if the path is too long
+        ControlServer.bind(slot.socket()).close(); // fails early if the socket's path is too long
         Process process;
         synchronized (this) {
             Path directory = createDirectory();
@@ -160,7 +160,7 @@ final class Lease {
         }
         process.getOutputStream().close();
         if (!Polling.await(START_TIMEOUT, () -> !process.isAlive() || isListening(slot)) || !process.isAlive()) {
-            throw new IOException("it has not started");
+            throw new IOException("it did not start");
         }
         synchronized (this) {
             cleanup = null;
@@ -176,7 +176,10 @@ final class Lease {
         }
     }
 
-    /** Passes the server's output on. If this process is killed, the server's input ends, and it cleans up itself. */
+    /**
+     * Runs a server for this test run only and forwards its output. If this process is killed, the server's standard
+     * input is closed and it cleans up after itself.
+     */
     private void runEphemeralServer() throws IOException {
         notice("Polyqueue is starting a server for this test run");
         Process process;
@@ -195,7 +198,7 @@ final class Lease {
         }
         synchronized (this) {
             if (!exiting) {
-                throw new IOException("The server has ended");
+                throw new IOException("The server exited unexpectedly");
             }
         }
     }
@@ -203,7 +206,7 @@ final class Lease {
     /** The caller holds the monitor until it has started the server, so that {@link #cleanUp} misses nothing. */
     private Path createDirectory() throws IOException {
         if (exiting) {
-            throw new IOException("the start was given up");
+            throw new IOException("the start was aborted");
         }
         Path directory = ServerProcess.createDirectory();
         cleanup = () -> ServerProcess.tryToDelete(directory);
@@ -216,7 +219,7 @@ final class Lease {
         options.addAll(List.of(properties));
         List<String> command = cachedJar.command(options);
         command.add("--polyqueue.ephemeral=true");
-        command.add("--spring.config.location=classpath:/"); // not the application.properties of the tested application
+        command.add("--spring.config.location=classpath:/"); // not the tested application's properties
         return command;
     }
 
@@ -236,7 +239,7 @@ final class Lease {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException ignored) {
-            // a broken input has ended too
+            // a read error counts as the end of input
         }
         System.exit(0);
     }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits for changes in other processes that announce themselves with no event. */
+/** Polls for changes in other processes, for which there is no event to wait on. */
 final class Polling {
 
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
@@ -17,7 +17,7 @@ final class Polling {
 
     private Polling() {}
 
-    /** Returns whether the condition has come true in time. */
+    /** Returns whether the condition became true in time. */
     static boolean await(Duration timeout, Condition condition) throws IOException {
         long start = System.nanoTime();
         while (!condition.holds()) {

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The environment variables of a test run: what they tell the launcher, and which of them a server inherits. */
+/** A test run's environment variables: the launcher's settings among them, and those that a server inherits. */
 record RunVariables(Map<String, String> all) {
 
     static final Duration DEFAULT_KEEP_TIME = Duration.ofMinutes(30);
@@ -17,17 +17,20 @@ record RunVariables(Map<String, String> all) {
     private static final String QUEUES = "POLYQUEUE_QUEUES";
     private static final String KEEP_SECONDS = "POLYQUEUE_KEEP_SECONDS";
 
-    /** Meant for the tests, the application or another server, but this server would read them too. */
+    /** Variables meant for the tests, the application or another server, which this server must not read. */
     private static final Pattern FOREIGN = Pattern.compile("(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_.*");
 
-    /** These change how a server behaves, so a kept server serves only runs with the same values. */
+    /** These change how a server behaves, so a kept server is reused only by runs with the same values. */
     private static final Pattern SETTINGS = Pattern.compile("JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
 
     /** Java and PostgreSQL need these to run on Linux, macOS and Windows. */
     private static final Pattern SYSTEM = Pattern.compile("PATH|HOME|USER|LANG|LC_.*|TZ|TMPDIR|XDG_CACHE_HOME"
             + "|(DY)?LD_LIBRARY_PATH|SYSTEMROOT|SYSTEMDRIVE|WINDIR|COMSPEC|PATHEXT|TEMP|TMP|USERPROFILE|LOCALAPPDATA");
 
-    /** Whether the server may outlive the run. A configuration of ElasticMQ has settings, which need a new server. */
+    /**
+     * Whether the server may outlive the run. An ElasticMQ configuration file contains settings, so it needs a new
+     * server.
+     */
     boolean allowKeeping() {
         return !isOn("CI")
                 && !isOn("POLYQUEUE_EPHEMERAL")
@@ -62,12 +65,12 @@ record RunVariables(Map<String, String> all) {
         return select(SETTINGS.asMatchPredicate().or(SYSTEM.asMatchPredicate()));
     }
 
-    /** An ephemeral server gets more, because a configuration of ElasticMQ can refer to any variable. */
+    /** An ephemeral server inherits more, because an ElasticMQ configuration file can refer to any variable. */
     Map<String, String> ofEphemeralServer() {
         return select(FOREIGN.asMatchPredicate().negate().or(QUEUES::equals));
     }
 
-    /** Spring Boot and Windows ignore the case of names. */
+    /** Matches names in upper case, because Spring Boot and Windows ignore their case. */
     private SortedMap<String, String> select(Predicate<String> upperCaseName) {
         SortedMap<String, String> selected = new TreeMap<>(all);
         selected.keySet().removeIf(name -> !upperCaseName.test(name.toUpperCase(Locale.ROOT)));

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A server that a launcher has started, which may have ended since.
+ * A server process started by a launcher. It may have exited since.
  *
- * @param startTime when the process started, in epoch milliseconds. Process IDs are reused
+ * @param startTime the start time in epoch milliseconds, which tells the process from a later one with the same PID
  * @param directory the temporary directory with its data
  */
 record ServerProcess(long pid, long startTime, Path directory) {
@@ -40,7 +40,10 @@ record ServerProcess(long pid, long startTime, Path directory) {
         return handle().isPresent();
     }
 
-    /** On Linux, start times shift when the clock is set. Windows does not show command lines. */
+    /**
+     * Identifies the process by its command line or its start time. Neither is enough: start times on Linux shift when
+     * the clock is set, and Windows does not show command lines.
+     */
     private Optional<ProcessHandle> handle() {
         return ProcessHandle.of(pid).filter(ServerProcess::isRunning).filter(process -> {
             ProcessHandle.Info info = process.info();
@@ -53,14 +56,14 @@ record ServerProcess(long pid, long startTime, Path directory) {
         return info.startInstant().map(Instant::toEpochMilli).orElse(0L);
     }
 
-    /** A zombie counts as alive but has no command. In a container, there may be nobody to remove it. */
+    /** A zombie counts as alive but has no command. In a container, nothing may ever reap it. */
     private static boolean isRunning(ProcessHandle process) {
         return process.isAlive() && process.info().command().isPresent();
     }
 
     /**
-     * Ends the server and deletes its data. The data is worthless, so the server is killed, which also works while it
-     * starts or hangs. PostgreSQL is asked first, so that it frees its shared memory.
+     * Stops the server and deletes its data. The data is disposable, so the server is killed, which also works while it
+     * is starting or hung. PostgreSQL is first asked to stop, so that it frees its shared memory.
      */
     void end() throws IOException {
         Optional<ProcessHandle> server = handle();
@@ -78,7 +81,7 @@ record ServerProcess(long pid, long startTime, Path directory) {
         }
     }
 
-    /** Fails while a process that is ending still changes the files. */
+    /** Returns false if the directory remains, for example because an exiting process is still writing to it. */
     static boolean tryToDelete(Path directory) {
         try (Stream<Path> tree = Files.walk(directory)) {
             for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {

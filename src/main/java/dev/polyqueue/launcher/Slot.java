@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The place of one kept server: a directory with a lock file, a description of the server, its socket and its log. */
+/** Holds one kept server: a directory with a lock file, a description of the server, its socket and its log. */
 final class Slot {
 
-    /** A server that is silent for longer counts as hung. A wrong verdict costs only a start. */
+    /** A server that is silent for longer counts as hung. A false alarm costs only a restart. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
 
     /** @param identity a checksum of the server's jar, Java and settings */
@@ -41,7 +41,10 @@ final class Slot {
         return directory.resolve("server");
     }
 
-    /** Takes the slot unless another run has it. The operating system releases the lock however this process ends. */
+    /**
+     * Locks the slot unless another run holds it. The operating system releases the lock even if this process is
+     * killed.
+     */
     boolean tryLock() throws IOException {
         FileChannel file = FileChannel.open(directory.resolve("lock"), CREATE, WRITE);
         lock = file;
@@ -83,7 +86,7 @@ final class Slot {
         }
     }
 
-    /** Whether a server was started here and has not been cleared away. It may have ended. */
+    /** Whether a server was started here and has not been cleared. It may have exited. */
     boolean isUsed() {
         return description().isPresent();
     }
@@ -99,7 +102,7 @@ final class Slot {
     /** Empty if there is no server, or if it is starting or hung. */
     Optional<Status> status() {
         if (runningServer().isEmpty()) {
-            return Optional.empty(); // one in another container with the same cache directory is out of reach
+            return Optional.empty(); // also for a server in another container that shares the cache
         }
         try (ControlChannel channel = ControlChannel.connect(socket())) {
             channel.send(List.of(ControlChannel.STATUS));

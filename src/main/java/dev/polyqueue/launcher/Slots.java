@@ -12,13 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The user's two {@link Slot}s, and the choice between them. */
+/** Manages the user's two {@link Slot}s and chooses one for a test run. */
 final class Slots {
 
-    /** Longer than another run needs to find two servers hung. */
+    /** Longer than another run needs to detect that both servers are hung. */
     private static final Duration CHOICE_TIMEOUT = Duration.ofSeconds(30);
 
-    /** What a free slot holds, in the order of preference. */
+    /** The content of a free slot, in order of preference. */
     enum Content {
         MATCHING_SERVER,
         HUNG_SERVER,
@@ -58,7 +58,7 @@ final class Slots {
 
     /** Locks the best free slot. Empty if both are leased. */
     Optional<Choice> take(String identity) throws IOException {
-        // Runs choose in turn, because one that compares both slots makes both look leased
+        // Runs choose one at a time, because a run that is comparing the slots locks both, so they look leased
         try (FileChannel turn = FileChannel.open(directory.resolve("lock"), CREATE, WRITE)) {
             if (!Polling.await(CHOICE_TIMEOUT, () -> turn.tryLock() != null)) {
                 return Optional.empty();
@@ -78,7 +78,7 @@ final class Slots {
         }
     }
 
-    /** A server that was killed has left its data behind. */
+    /** Deletes the data that killed servers have left behind. */
     private void clearEndedServers() throws IOException {
         for (Slot slot : all) {
             if (slot.isUsed() && slot.runningServer().isEmpty() && slot.tryLock()) {

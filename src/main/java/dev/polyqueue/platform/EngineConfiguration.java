@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextClosedEvent;
 
-/** The beans of the engine that depend on the server's settings, or are not classes of its own. */
+/** Defines the engine's beans that component scanning cannot create. */
 @Configuration(proxyBeanMethods = false)
 class EngineConfiguration {
 

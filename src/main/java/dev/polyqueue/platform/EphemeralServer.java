@@ -20,9 +20,9 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * With {@code polyqueue.ephemeral}, the server belongs to the process that has started it, such as a test runner. It
- * tells that process its URL on standard output, and ends when its standard input does. The operating system closes
- * that pipe however the parent ends, so no server and no file is left even after {@code kill -9}.
+ * Implements {@code polyqueue.ephemeral}, which ties the server to its parent process, such as a test runner. The
+ * server prints its URL to standard output and exits when its standard input is closed. The operating system closes
+ * that pipe however the parent exits, so even {@code kill -9} leaves no server or file behind.
  */
 public final class EphemeralServer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -31,7 +31,10 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
     private static final String DATABASE_URL = "polyqueue.database.url";
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** @throws InvalidSettingException if a data directory or a database is given as well, or no temporary one can be created */
+    /**
+     * @throws InvalidSettingException if a data directory or a database is also set, or no temporary directory can be
+     *     created
+     */
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
@@ -40,25 +43,27 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
             return;
         }
         if (binder.bind(DATA_DIR, String.class).isBound()) {
-            throw new InvalidSettingException(DATA_DIR + " cannot be set with polyqueue.ephemeral, which keeps no data");
+            throw new InvalidSettingException(
+                    DATA_DIR + " cannot be set with polyqueue.ephemeral, which keeps no data");
         }
         if (!binder.bind(DATABASE_URL, String.class).orElse("").isBlank()) {
-            // Most likely it is that of the application under test, from which the server has inherited its environment
-            throw new InvalidSettingException(DATABASE_URL + " and spring.datasource.url cannot be set with polyqueue.ephemeral, "
-                    + "which would leave its tables in that database");
+            // The URL is most likely that of the application under test, whose environment the server has inherited
+            throw new InvalidSettingException(
+                    DATABASE_URL + " and spring.datasource.url cannot be set with polyqueue.ephemeral, "
+                            + "which would leave its tables in that database");
         }
-        String ofLauncher = System.getProperty(ControlServer.DIRECTORY_PROPERTY);
-        Path directory = ofLauncher == null ? createTemporaryDirectory() : Path.of(ofLauncher);
+        String launcherDirectory = System.getProperty(ControlServer.DIRECTORY_PROPERTY);
+        Path directory = launcherDirectory == null ? createTemporaryDirectory() : Path.of(launcherDirectory);
         SpringApplication.getShutdownHandlers().add(() -> delete(directory)); // runs after PostgreSQL has stopped
         Map<String, Object> defaults =
                 Map.of("server.address", LOOPBACK, "polyqueue.port", "0", DATA_DIR, directory.toString());
         environment.getPropertySources().addLast(new MapPropertySource("ephemeral server", defaults));
         if (System.getProperty(ControlServer.SOCKET_PROPERTY) != null) {
-            return; // a kept server tells its URL in each lease, and ends when it has had none for a while
+            return; // a kept server reports its URL with each lease, and exits when idle
         }
         context.addApplicationListener(event -> {
-            if (event
-                    instanceof ApplicationReadyEvent) { // not earlier: a start cannot be stopped halfway without traces
+            if (event instanceof ApplicationReadyEvent) { // Not earlier, because aborting the startup would leave files
+                // behind
                 printUrl(environment);
                 Thread watcher = new Thread(EphemeralServer::exitAtEndOfInput, "standard-input");
                 watcher.setDaemon(true);
@@ -77,7 +82,7 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
         try {
             Path directory = Files.createTempDirectory("polyqueue-");
             if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                // Started by root, PostgreSQL may run as another user. Its data is in a private directory below
+                // Under root, PostgreSQL may run as another user. Its data is in a private subdirectory
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
             return directory;
@@ -93,7 +98,7 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
         } catch (IOException e) {
             log.debug("Cannot read standard input", e);
         }
-        log.info("Standard input was closed, which ends an ephemeral server");
+        log.info("Standard input was closed, stopping the ephemeral server");
         System.exit(0);
     }
 

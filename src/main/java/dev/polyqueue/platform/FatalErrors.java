@@ -11,32 +11,33 @@ import org.slf4j.Marker;
 import org.springframework.boot.SpringApplication;
 
 /**
- * Ends the process when a thread dies or memory runs out, so that it is restarted instead of looking healthy while it does nothing.
- * Nothing is lost, because everything that was acknowledged is in the database.
+ * Halts the JVM when a thread dies or memory runs out, so that the server is restarted instead of looking healthy while
+ * doing nothing. Nothing is lost, because everything acknowledged is in the database.
  *
- * <p>Java's {@code -XX:+ExitOnOutOfMemoryError} cannot be turned on by the program, and misses direct memory. Tomcat, Spring
- * and our own code catch an {@link OutOfMemoryError}, often as the cause of something else, but they all pass it to a logger. So it is
- * recognized there, at any level, even one that is turned off. Code that swallows a failure must log it at least with {@code debug}.
+ * <p>{@code -XX:+ExitOnOutOfMemoryError} cannot be enabled at run time, and does not cover direct memory. Tomcat,
+ * Spring and our own code may catch an {@link OutOfMemoryError}, often wrapped in another exception, but they all log
+ * it. A Logback filter therefore detects it, even at disabled log levels. Code that swallows an exception must log it
+ * at least at {@code debug}.
  */
 public final class FatalErrors {
 
-    /** The same as that of {@code -XX:+ExitOnOutOfMemoryError}. */
+    /** The exit status of {@code -XX:+ExitOnOutOfMemoryError}. */
     private static final int EXIT_STATUS = 3;
 
-    /** Causes can form a cycle. */
+    /** Bounds the walk over an exception's causes, which can form a cycle. */
     private static final int MAX_CAUSES = 20;
 
     private final org.slf4j.Logger log = LoggerFactory.getLogger("polyqueue");
     private boolean ending;
 
-    /** Dropped to make room for the last log line. */
+    /** Memory that is released to make room for the last log line. */
     @SuppressWarnings("unused")
     private byte @Nullable [] reserve = new byte[1 << 20];
 
     private FatalErrors() {}
 
-    /** Affects the whole JVM, so it is only for a server that has one to itself. */
-    public static void endProcessOf(SpringApplication server) {
+    /** Installs the handlers. They affect the whole JVM, so call this only if the server runs alone in it. */
+    public static void installFor(SpringApplication server) {
         server.addInitializers(
                 context -> new FatalErrors().install()); // after Spring Boot has reset the logging system
     }
@@ -46,10 +47,13 @@ public final class FatalErrors {
         ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new OutOfMemoryFilter());
     }
 
-    /** Skips the orderly shutdown, which needs memory and would wait for the dead thread. Other threads that fail wait here. */
+    /**
+     * Skips the graceful shutdown, which needs memory and would wait for the dead thread. Other failing threads block
+     * here.
+     */
     private synchronized void halt(Thread thread, Throwable failure) {
         if (ending) {
-            return; // called for the log line below
+            return; // re-entered by the log call below
         }
         ending = true;
         try {
@@ -67,7 +71,7 @@ public final class FatalErrors {
         }
     }
 
-    /** Allocates nothing. */
+    /** This method must not allocate memory. */
     private static boolean isOutOfMemory(Throwable failure) {
         Throwable cause = failure;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++, cause = cause.getCause()) {
@@ -78,7 +82,7 @@ public final class FatalErrors {
         return false;
     }
 
-    /** Logback asks such a filter before it looks at the level. */
+    /** Sees every log call, because Logback runs turbo filters before it checks the level. */
     private final class OutOfMemoryFilter extends TurboFilter {
 
         @Override

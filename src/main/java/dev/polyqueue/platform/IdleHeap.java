@@ -29,9 +29,9 @@ final class IdleHeap implements ApplicationListener<ApplicationReadyEvent> {
     }
 
     /**
-     * As {@code jcmd System.trim_native_heap}, because the C library keeps what the JIT compiler has freed.
+     * Runs {@code jcmd System.trim_native_heap}, because the C library keeps memory that the JIT compiler has freed.
      *
-     * @return whether this JVM can do that
+     * @return whether this JVM supports the command
      */
     @Scheduled(fixedDelay = 15_000, initialDelay = 15_000)
     boolean trimNativeHeap() {

@@ -11,7 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ErrorHandler;
 
-/** Logs failures of scheduled jobs, at most once a minute for each kind. Outages of the database are reported by the connection pool. */
+/**
+ * Logs failures of scheduled jobs, at most once a minute per exception class. Database outages are left to the
+ * connection pool to report.
+ */
 final class JobFailureLog implements ErrorHandler {
 
     private static final Logger log = LoggerFactory.getLogger(JobFailureLog.class);
@@ -37,10 +40,10 @@ final class JobFailureLog implements ErrorHandler {
         Long last = logged.get(cause.getClass());
         boolean expected = stopping.getAsBoolean() || cause instanceof EngineException || Outage.of(cause) != null;
         if (expected || last != null && now - last < LOG_INTERVAL_NANOS) {
-            log.debug("A scheduled job has failed", cause);
+            log.debug("A scheduled job failed", cause);
         } else {
             logged.put(cause.getClass(), now);
-            log.warn("A scheduled job has failed, and runs again soon", cause);
+            log.warn("A scheduled job failed and will run again soon", cause);
         }
     }
 }

@@ -17,7 +17,10 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** Logs when the server is ready, when it begins to stop, and when it has stopped. A missing line therefore indicates a crash. */
+/**
+ * Logs when the server is ready, when it begins to stop, and when it has stopped. A missing line therefore indicates a
+ * crash.
+ */
 public final class LifecycleLog implements ApplicationContextInitializer<GenericApplicationContext> {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
@@ -27,7 +30,7 @@ public final class LifecycleLog implements ApplicationContextInitializer<Generic
     @Override
     public void initialize(GenericApplicationContext context) {
         context.addApplicationListener(event -> log(event, context));
-        // Registered before all beans, and so destroyed after them
+        // Registered before all beans, so it is destroyed after them
         context.getDefaultListableBeanFactory().registerDisposableBean("lifecycleLog", () -> {
             if (stopping) {
                 log.info("Stopped");
@@ -66,7 +69,7 @@ public final class LifecycleLog implements ApplicationContextInitializer<Generic
                 : urls.toString();
     }
 
-    /** Since the JVM started, which is the time that the user has waited. */
+    /** Measures from the JVM's start, because that is how long the user has waited. */
     private static String secondsSinceStart() {
         return String.format(
                 Locale.ROOT, "%.1f", ManagementFactory.getRuntimeMXBean().getUptime() / 1000.0);

@@ -8,17 +8,22 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** Runs the {@code @Scheduled} methods, which are beside the services that they belong to. */
+/** Configures the scheduler. The {@code @Scheduled} methods are next to the services they belong to. */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
 class SchedulingConfiguration {
 
-    /** More than there are jobs, so that those that wait for the database delay no other, such as the one that revokes keys. */
+    /**
+     * Exceeds the number of jobs, so that a job waiting for the database cannot delay another, such as key revocation.
+     */
     private static final int THREADS = 32;
 
     private volatile boolean stopping;
 
-    /** Depends on the data source so that it is shut down first. Running jobs are then interrupted, not waited for until they end. */
+    /**
+     * The scheduler depends on the data source so that it is shut down first. Shutdown interrupts running jobs instead
+     * of letting them finish.
+     */
     @Bean
     @DependsOn({"dataSource", "entityManagerFactory"})
     ThreadPoolTaskScheduler taskScheduler() {

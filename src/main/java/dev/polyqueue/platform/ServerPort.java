@@ -14,7 +14,7 @@ import org.springframework.core.env.Environment;
  *
  * @param number 0 to 65535; 0 picks a free port
  * @param address the local address to listen on; null for all interfaces
- * @param variable the environment variable that sets the number
+ * @param variable the environment variable that sets the port
  */
 record ServerPort(int number, @Nullable String address, String variable) {
 
@@ -22,12 +22,12 @@ record ServerPort(int number, @Nullable String address, String variable) {
     private static final int MAX_PORT = 65_535;
     private static final int FIRST_UNPRIVILEGED = 1_024;
 
-    /** The main port. */
+    /** Creates the main port. */
     ServerPort(int number, @Nullable String address) {
         this(number, address, MAIN_VARIABLE);
     }
 
-    /** Another port on the same address. */
+    /** Returns another port on the same address. */
     ServerPort additional(int port) {
         return new ServerPort(port, address, "POLYQUEUE_ADDITIONAL_PORTS");
     }
@@ -35,7 +35,8 @@ record ServerPort(int number, @Nullable String address, String variable) {
     /**
      * Reads the port from the settings.
      *
-     * @throws InvalidSettingException if the port is invalid; Spring accepts some invalid ports and then serves no requests
+     * @throws InvalidSettingException if the port is invalid; Spring accepts some invalid ports and then serves no
+     *     requests
      */
     static ServerPort of(Environment environment) {
         String port = environment.getProperty("server.port", "");
@@ -55,7 +56,8 @@ record ServerPort(int number, @Nullable String address, String variable) {
         InetSocketAddress socketAddress =
                 address == null ? new InetSocketAddress(number) : new InetSocketAddress(address, number);
         if (socketAddress.isUnresolved()) {
-            throw new InvalidSettingException("server.address must be an address of this machine, but is \"" + address + "\"");
+            throw new InvalidSettingException(
+                    "server.address must be an address of this machine, but is \"" + address + "\"");
         }
         try (Socket socket = new Socket()) {
             socket.setReuseAddress(true); // as the server does: old connections may be in TIME_WAIT

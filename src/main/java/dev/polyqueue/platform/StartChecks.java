@@ -20,7 +20,10 @@ public final class StartChecks implements ApplicationContextInitializer<Configur
         this.settings = settings;
     }
 
-    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if a setting is unknown or invalid, or a port is taken */
+    /**
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException if a setting is unknown or invalid, or a port is
+     *     taken
+     */
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
@@ -28,7 +31,7 @@ public final class StartChecks implements ApplicationContextInitializer<Configur
         settings.check(environment).forEach(log::warn);
         PolyqueueSettings polyqueue = PolyqueueSettings.of(environment);
         polyqueue.tls().check();
-        if (context instanceof WebServerApplicationContext) { // not in a test with a mock web environment
+        if (context instanceof WebServerApplicationContext) { // false in tests with a mock web environment
             port.checkFree();
             polyqueue
                     .portsBesides(port.number())

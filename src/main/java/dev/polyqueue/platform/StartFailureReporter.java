@@ -13,7 +13,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/** Reports in one line why the server cannot start if the cause lies outside it, such as a bad setting. */
+/**
+ * Reports a startup failure in one line, without a stack trace, if its cause is external, such as an invalid setting.
+ */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class StartFailureReporter implements SpringBootExceptionReporter {
 

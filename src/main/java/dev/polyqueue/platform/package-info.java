@@ -1,6 +1,4 @@
-/**
- * What makes a server of the engine and the APIs: settings, database, web server, metrics, and its start and stop.
- */
+/** The infrastructure around the engine and the APIs: settings, database, web server, metrics, startup and shutdown. */
 @NullMarked
 package dev.polyqueue.platform;
 

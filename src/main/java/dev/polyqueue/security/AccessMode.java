@@ -5,7 +5,10 @@ import dev.polyqueue.security.keys.KeysSettings;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** Whether the server trusts everyone. The settings decide that at the start, so no change of a file can open a running server. */
+/**
+ * Tells whether the server is secured or trusts everyone. This is fixed at startup, so editing a file can never open a
+ * running server.
+ */
 @Component
 public class AccessMode implements AccessControl {
 
@@ -15,7 +18,10 @@ public class AccessMode implements AccessControl {
         this.secured = KeysSettings.isSecured(environment);
     }
 
-    /** Whether a keys file, a key or OpenID Connect is configured, so that everything but {@link PublicRoutes} needs a caller. */
+    /**
+     * Whether a keys file, a key or OpenID Connect is configured. If so, everything except {@link PublicRoutes}
+     * requires authentication.
+     */
     @Override
     public boolean isSecured() {
         return secured;

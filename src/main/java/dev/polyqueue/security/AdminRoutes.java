@@ -6,10 +6,13 @@ import java.util.List;
 import org.springframework.security.web.util.matcher.OrRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
-/** The kinds of requests outside the queue APIs. They are matched as Spring MVC matches them, so no spelling makes a difference. */
+/**
+ * Request matchers for the routes outside the queue APIs. They match paths as Spring MVC does, so a different spelling
+ * of a path cannot bypass them.
+ */
 public final class AdminRoutes {
 
-    /** The requests of the console and of the test tools. */
+    /** The data endpoints of the console and the test tools. */
     static final RequestMatcher DATA = pathPattern("/_polyqueue/**");
 
     static final RequestMatcher CONSOLE_PAGES = pathPattern("/console/**");

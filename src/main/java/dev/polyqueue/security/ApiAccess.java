@@ -23,7 +23,7 @@ import org.springframework.security.web.access.intercept.RequestAuthorizationCon
 import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
 import org.springframework.stereotype.Component;
 
-/** Authenticates and authorizes the calls of the APIs with their {@link ApiAuthenticator}s. */
+/** Authenticates and authorizes API calls by delegating to each API's {@link ApiAuthenticator}. */
 @Component
 final class ApiAccess implements AuthorizationManager<RequestAuthorizationContext> {
 
@@ -41,7 +41,10 @@ final class ApiAccess implements AuthorizationManager<RequestAuthorizationContex
         this.responder = responder;
     }
 
-    /** The authentication filter. Also answers the refusals of {@link #authorize}, which runs later in the chain. */
+    /**
+     * The authentication filter. It also writes the error response when {@link #authorize}, later in the chain, refuses
+     * a call.
+     */
     void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         ApiCall call = Objects.requireNonNull(ApiCall.find(request));

@@ -35,13 +35,16 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Logs logins, and who has changed or exported what outside the queue APIs. No line contains a password or a message. */
+/** Logs logins, and changes and exports made outside the queue APIs. No line contains a password or a message. */
 @Component
 class AuditLog {
 
     private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
 
-    /** What tells which queue or topic is meant, and what is done to it. Others may contain parts of messages. */
+    /**
+     * The parameters and body fields to log: they identify the queue or topic and the action. Others may contain parts
+     * of messages.
+     */
     private static final List<String> PARAMETERS = List.of("api", "account", "region", "group");
 
     private static final List<String> BODY_FIELDS = List.of("name", "displayName", "action");
@@ -67,7 +70,10 @@ class AuditLog {
         log.info("logout {}", caller(event.getAuthentication().getName(), event.getAuthentication()));
     }
 
-    /** An unknown name is left out, because it may be a password in the wrong field. Throttled attempts cause no event. */
+    /**
+     * Omits an unknown user name, because it may be a password typed into the wrong field. Throttled attempts publish
+     * no event.
+     */
     @EventListener
     void loginFailed(AuthenticationFailureBadCredentialsEvent event) {
         Authentication attempt = event.getAuthentication();
@@ -85,7 +91,7 @@ class AuditLog {
         return "user=" + safe(name) + " address=" + safe(address);
     }
 
-    /** The filter between authentication and authorization, so that the refused attempts of users are logged too. */
+    /** The audit filter. It runs between authentication and authorization, so that denied attempts are logged too. */
     void doFilter(ServletRequest servletRequest, ServletResponse servletResponse, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) servletRequest;
@@ -94,7 +100,7 @@ class AuditLog {
             chain.doFilter(request, response);
             return;
         }
-        // Without logins, every test would leave lines about its clock and its reset
+        // On an open server, every test would otherwise log its clock changes and resets
         Level level = !mode.isSecured() && AdminRoutes.TEST_TOOLS.matches(request) ? Level.DEBUG : Level.INFO;
         String line = describe(request);
         IntConsumer write = status -> log.atLevel(level).log("{} status={}", line, status);
@@ -114,7 +120,7 @@ class AuditLog {
         }
     }
 
-    /** Not the attempts of anonymous callers of a secured server, with which anybody could fill the log. */
+    /** Anonymous requests to a secured server are not audited, because anybody could fill the log with them. */
     private boolean isAudited(HttpServletRequest request) {
         return request.getDispatcherType() == DispatcherType.REQUEST
                 && AdminRoutes.DATA.matches(request)
@@ -141,7 +147,10 @@ class AuditLog {
         return line.toString();
     }
 
-    /** Reads without building a tree, so that padding neither hides a field nor costs memory. An import has only messages. */
+    /**
+     * Parses the body as a stream, so that padding can neither hide a field nor use up memory. Imports are skipped,
+     * because they contain only messages.
+     */
     private static Map<String, String> bodyFields(HttpServletRequest request) {
         ApiRequest wire = ApiRequest.find(request);
         if (wire == null || AdminRoutes.IMPORTS.matches(request)) {
@@ -162,7 +171,9 @@ class AuditLog {
         return fields;
     }
 
-    /** Keeps a caller from forging fields or lines. */
+    /**
+     * Truncates a value and replaces whitespace and control characters, so that a caller cannot forge fields or lines.
+     */
     private static String safe(String value) {
         return UNSAFE.matcher(value.substring(0, Math.min(value.length(), MAX_VALUE_LENGTH)))
                 .replaceAll("_");
@@ -176,7 +187,10 @@ class AuditLog {
             task.run();
         }
 
-        /** The container forgets its listeners whenever a request becomes asynchronous again. */
+        /**
+         * Registers again, because the container drops its listeners whenever a request restarts asynchronous
+         * processing.
+         */
         @Override
         public void onStartAsync(AsyncEvent event) {
             event.getAsyncContext().addListener(this);

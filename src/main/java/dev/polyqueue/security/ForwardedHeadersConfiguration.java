@@ -10,14 +10,14 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.web.filter.ForwardedHeaderFilter;
 
-/** Lets redirects, cookies, Swagger UI, the login throttle and the audit log use what a proxy says about the original request. */
+/** Applies a proxy's forwarded headers to redirects, cookies, Swagger UI, the login throttle and the audit log. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ProxySettings.class)
 class ForwardedHeadersConfiguration {
 
     /**
-     * Unlike Spring Boot's, this filter runs after the API of a request is known, and leaves calls of the APIs alone: they need the
-     * path that was signed, and read these headers themselves.
+     * Unlike Spring Boot's filter, this one runs after the request's API is known and skips API calls. They need the
+     * path as it was signed, and read these headers themselves.
      */
     @Bean
     FilterRegistrationBean<ForwardedHeaderFilter> serverForwardedHeaderFilter(ProxySettings proxy) {

@@ -10,8 +10,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Lets a server without keys listen on loopback only, unless a setting names an address. Runs later than {@link
- * SecuredDefaults}, because ElasticMQ's configuration can name one too.
+ * Binds a server without keys to the loopback address, unless an address is configured. Runs later than
+ * {@link SecuredDefaults}, because an ElasticMQ configuration file can also set the address.
  */
 public final class LoopbackDefault implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 

@@ -16,14 +16,17 @@ import org.springframework.security.web.util.matcher.OrRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 import org.springframework.stereotype.Component;
 
-/** All that a secured server serves without a caller. Both filter chains ask here, and refuse whatever is not listed. */
+/**
+ * The requests that a secured server serves without authentication. Both filter chains use this list, and require
+ * authentication for everything else.
+ */
 @Component
 final class PublicRoutes implements RequestMatcher {
 
-    /** Matched against what has been determined about a call of an API, never against its path. */
+    /** API calls are matched by their resolved action, never by their path. */
     private final List<Predicate<ApiCall>> calls = List.of(
             ApiCall::isPreflight, // browsers send no credentials with it
-            call -> "GetSigningCertificate".equals(call.action()), // to verify the pushes of MNS and SNS
+            call -> "GetSigningCertificate".equals(call.action()), // to verify MNS and SNS pushes
             PublicRoutes::isUnsignedLink);
 
     private final RequestMatcher paths = new OrRequestMatcher(
@@ -39,7 +42,10 @@ final class PublicRoutes implements RequestMatcher {
             pathPattern(GET, LoginPaths.CALLBACK + "/*"),
             pathPattern(POST, LoginPaths.LOGOUT));
 
-    /** The links in the messages of SNS, which hold a secret. One that is signed is authenticated like any other call. */
+    /**
+     * Matches the confirmation and unsubscribe links in SNS messages, which carry their own secret. A signed request is
+     * authenticated like any other call.
+     */
     private static boolean isUnsignedLink(ApiCall call) {
         return call.dialect() == Dialect.SNS
                 && ("ConfirmSubscription".equals(call.action()) || "Unsubscribe".equals(call.action()))

@@ -9,7 +9,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Refuses requests that no login would allow. An authorization rule would ask anonymous callers to log in instead. */
+/**
+ * Refuses requests that are forbidden whoever sends them. An authorization rule would ask anonymous callers to log in
+ * instead.
+ */
 abstract class RefusalFilter extends OncePerRequestFilter {
 
     private final Problem refusal;
@@ -34,11 +37,14 @@ abstract class RefusalFilter extends OncePerRequestFilter {
         }
     }
 
-    /** Other sites may link to the server's pages, and do nothing else. This also protects a server without logins. */
+    /**
+     * Refuses cross-site requests that read data or change anything. Links to pages still work. This also protects a
+     * server without logins.
+     */
     static final class OtherSites extends RefusalFilter {
 
         OtherSites() {
-            super("Forbidden", "Pages of other sites may not use this server. A proxy must pass on the header Host");
+            super("Forbidden", "Cross-site requests are not allowed. A proxy must forward the Host header");
         }
 
         @Override
@@ -50,7 +56,7 @@ abstract class RefusalFilter extends OncePerRequestFilter {
                             || AdminRoutes.CHANGES.matches(request));
         }
 
-        /** For such pages, nothing else exists: MNS, for example, does not claim their requests. */
+        /** Paths outside the console and test tools get a 404: MNS, for example, does not claim cross-site requests. */
         @Override
         Problem refusal(HttpServletRequest request) {
             return AdminRoutes.DATA.matches(request) || AdminRoutes.CONSOLE_PAGES.matches(request)
@@ -59,7 +65,10 @@ abstract class RefusalFilter extends OncePerRequestFilter {
         }
     }
 
-    /** Applies to operators too, and to the test tools, which can delete as much as the console. */
+    /**
+     * Refuses all changes in read-only mode, even by operators. That includes the test tools, which can delete as much
+     * as the console.
+     */
     static final class ReadOnlyConsole extends RefusalFilter {
 
         ReadOnlyConsole() {

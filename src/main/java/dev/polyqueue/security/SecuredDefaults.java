@@ -16,7 +16,7 @@ class SecuredDefaults implements EnvironmentPostProcessor {
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         Map<String, Object> defaults = KeysSettings.isSecured(environment)
                 ? Map.of(HEALTH_DETAILS, "when-authorized", "polyqueue.test-tools", "false")
-                : Map.of(HEALTH_DETAILS, "always"); // they say why the server is not ready
+                : Map.of(HEALTH_DETAILS, "always"); // they explain why the server is not ready
         environment.getPropertySources().addLast(new MapPropertySource("access mode", defaults));
     }
 }

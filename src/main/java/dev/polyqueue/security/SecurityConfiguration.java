@@ -41,18 +41,21 @@ import org.springframework.security.web.savedrequest.NullRequestCache;
 @EnableConfigurationProperties(ConsoleSettings.class)
 class SecurityConfiguration {
 
-    /** Nothing but the console's own files runs, whatever is in a message. */
+    /** Allows only the console's own scripts and styles, whatever a displayed message contains. */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
             + "connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
-    /** A request whose body is late reaches the filters in an asynchronous dispatch, and would otherwise pass unchecked. */
+    /**
+     * The filters must also run on asynchronous dispatches. A request whose body arrives late is dispatched that way,
+     * and would otherwise pass unchecked.
+     */
     SecurityConfiguration(SecurityFilterProperties filter) {
         if (!filter.getDispatcherTypes().containsAll(List.of(DispatcherType.REQUEST, DispatcherType.ASYNC))) {
             throw new InvalidSettingException("spring.security.filter.dispatcher-types must contain REQUEST and ASYNC");
         }
     }
 
-    /** Stateless, and without what only browsers need: it runs for every message. */
+    /** The chain for API calls. It runs for every message, so it is stateless and omits the browser features. */
     @Bean
     @Order(1)
     SecurityFilterChain apiSecurity(HttpSecurity http, ApiAccess access) {
@@ -71,7 +74,7 @@ class SecurityConfiguration {
                 .build();
     }
 
-    /** Everything else: console, test tools, actuator, Swagger UI, and whatever is added later. */
+    /** The chain for everything else: console, test tools, actuator, Swagger UI, and any future route. */
     @Bean
     @Order(2)
     SecurityFilterChain serverSecurity(
@@ -109,22 +112,24 @@ class SecurityConfiguration {
     private static void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException reason)
             throws IOException {
         Problem report = reason instanceof CsrfException
-                ? Problem.of(403, "InvalidCsrfToken", "The request lacks the token of its page. Reload the page")
-                : Problem.of(403, "OperatorRequired", "Only users with the role operator may change something");
+                ? Problem.of(403, "InvalidCsrfToken", "The CSRF token is missing or invalid. Reload the page")
+                : Problem.of(403, "OperatorRequired", "Changes require the operator role");
         report.writeTo(response);
     }
 
     private static void securityHeaders(HeadersConfigurer<HttpSecurity> headers) {
-        // Over plain HTTP, only the referrer shows that a GET comes from one of the server's own pages
+        // Over plain HTTP, only the Referer header shows that a GET comes from one of the server's own pages
         headers.referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN))
-                // Another page could otherwise load one of the style sheets, and make it the referrer of any URL
+                // Another site could otherwise load one of our style sheets, and use it as the referrer for any URL
                 .crossOriginResourcePolicy(resources -> resources.policy(CrossOriginResourcePolicy.SAME_ORIGIN))
                 .addHeaderWriter(new DelegatingRequestMatcherHeaderWriter(
                         AdminRoutes.CONSOLE_PAGES, new ContentSecurityPolicyHeaderWriter(CONTENT_SECURITY_POLICY)))
-                // It would apply to every port of the host, which is often localhost
+                // HSTS would apply to every port of the host, which is often localhost
                 .httpStrictTransportSecurity(hsts -> hsts.disable())
                 .withObjectPostProcessor(new ObjectPostProcessor<HeaderWriterFilter>() {
-                    /** Afterwards, another thread may be writing an asynchronous response. */
+                    /**
+                     * Writes the headers early, because later another thread may be writing an asynchronous response.
+                     */
                     @Override
                     public <F extends HeaderWriterFilter> F postProcess(F filter) {
                         filter.setShouldWriteHeadersEagerly(true);
@@ -133,7 +138,10 @@ class SecurityConfiguration {
                 });
     }
 
-    /** No rule for an API depends on the path, and their paths and headers contain what the strict firewall refuses. */
+    /**
+     * Exempts API calls from the strict firewall. Their paths and headers may contain characters that it refuses, and
+     * no API rule depends on the path.
+     */
     @Bean
     HttpFirewall firewall() {
         StrictHttpFirewall strict = new StrictHttpFirewall() {
@@ -148,11 +156,11 @@ class SecurityConfiguration {
                 };
             }
         };
-        strict.setUnsafeAllowAnyHttpMethod(true); // Spring MVC answers them with 404 or 405
+        strict.setUnsafeAllowAnyHttpMethod(true); // Spring MVC answers unknown methods with 404 or 405
         return strict;
     }
 
-    /** The APIs record their own metrics and spans, and even observations that are switched off take time for each filter. */
+    /** The APIs record their own metrics and spans, and even disabled observations cost time in every filter. */
     @Bean
     static SecurityObservationSettings noObservations() {
         return SecurityObservationSettings.noObservations();

@@ -1,6 +1,4 @@
-/**
- * Who may call the server: signatures for the APIs, logins for everything else.
- */
+/** Authentication and authorization: signatures for the APIs, logins for everything else. */
 @NullMarked
 package dev.polyqueue.security;
 

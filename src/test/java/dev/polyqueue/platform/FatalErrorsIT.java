@@ -50,7 +50,7 @@ class FatalErrorsIT {
         public static void main(String[] args) throws InterruptedException {
             SpringApplication application = new SpringApplication(Object.class);
             application.setWebApplicationType(WebApplicationType.NONE);
-            FatalErrors.endProcessOf(application);
+            FatalErrors.installFor(application);
             application.run();
             Runnable overflow = () -> {
                 throw new StackOverflowError();

@@ -114,7 +114,7 @@ class YamlMistakesTest {
             policy.append(", l%d: &l%1$d [*l%d, *l%2$d, *l%2$d]".formatted(level, level - 1));
         }
         assertThat(QueueFileFixture.mistakes(file("sqs: {queues: [{name: a, Policy: {" + policy + "}}]}")))
-                .containsExactly("q.yaml: the aliases in the file repeat too much");
+                .containsExactly("q.yaml: the aliases in the file expand to too much data");
     }
 
     @Test

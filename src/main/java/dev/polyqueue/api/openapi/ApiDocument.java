@@ -2,7 +2,7 @@ package dev.polyqueue.api.openapi;
 
 import org.springdoc.core.models.GroupedOpenApi;
 
-/** The OpenAPI documents. Those for which there is no {@link GroupedOpenApi} bean are written by hand. */
+/** The OpenAPI documents. Those without a {@link GroupedOpenApi} bean are written by hand. */
 public enum ApiDocument {
     SQS("Amazon SQS", "sqs"),
     SNS("Amazon SNS", "sns"),
@@ -39,7 +39,7 @@ public enum ApiDocument {
         return FOLDER + id + ".yaml";
     }
 
-    /** Begins the Springdoc group that generates this document from the controllers in a package and below it. */
+    /** Returns a builder for the Springdoc group that generates this document from the controllers under a package. */
     public GroupedOpenApi.Builder generatedFrom(String controllerPackage) {
         Supplement supplement = new Supplement(id);
         return GroupedOpenApi.builder()

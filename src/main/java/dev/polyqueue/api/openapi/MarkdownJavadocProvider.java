@@ -27,7 +27,7 @@ final class MarkdownJavadocProvider extends SpringDocJavadocProvider {
         return components;
     }
 
-    /** Asks for the method itself. Springdoc asks for its class, and then misses methods that are not public. */
+    /** Looks up the method directly. Springdoc searches its class, and misses non-public methods. */
     @Override
     public String getMethodJavadocDescription(Method method) {
         return markdown(formatter.format(RuntimeJavadoc.getJavadoc(method).getComment()));

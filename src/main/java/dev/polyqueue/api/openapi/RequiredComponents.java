@@ -43,7 +43,7 @@ final class RequiredComponents implements ModelConverter {
                         isUnwrapped(component) ? required(component.getType()) : Stream.of(name(component)));
     }
 
-    /** What another record requires is optional here if that record as a whole is. */
+    /** The properties of a nullable {@code @JsonUnwrapped} record are optional, even if that record requires them. */
     private static Stream<String> optionalUnwrapped(Class<?> type) {
         return components(type)
                 .filter(component -> isNullable(component) && isUnwrapped(component))

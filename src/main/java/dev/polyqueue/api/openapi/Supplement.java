@@ -30,23 +30,27 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * Adds to a generated document what the controllers do not say: its introduction, examples and errors. They are in the
- * resource {@code openapi-supplements/<id>.yaml}, which is merged into the document as a JSON Merge Patch (RFC 7396).
+ * Adds an introduction, examples and errors to a generated document. They are in the resource
+ * {@code openapi-supplements/<id>.yaml}, which is merged into the document as a JSON Merge Patch (RFC 7396).
  *
- * <p>Instead of {@code paths}, it has {@code operations}, with a patch for each operation ID in the order in which the
- * examples can be tried, and {@code everyOperation}, which is applied before each of them. Such a patch also has:
+ * <p>The resource has two keys in place of {@code paths}. {@code operations} holds a patch per operation ID, ordered so
+ * that the examples can be tried in turn. {@code everyOperation} is a patch that is applied to each operation first.
+ * Both kinds of patch may also contain:
  *
  * <ul>
- *   <li>{@code examples}: those of the request body;
- *   <li>{@code parameters}: patches by name. One with {@code in} or {@code $ref} adds a parameter;
- *   <li>{@code path}: another path, because OpenAPI cannot distinguish operations by their query or body.
+ *   <li>{@code examples}: examples of the request body;
+ *   <li>{@code parameters}: patches by parameter name. A patch with {@code in} or {@code $ref} adds a parameter;
+ *   <li>{@code path}: a replacement path, because OpenAPI cannot distinguish operations by their query or body.
  * </ul>
  *
  * <p>Generation fails if the supplement names an operation or a parameter that the controllers do not have.
  */
 final class Supplement implements RouterOperationCustomizer, OperationCustomizer, OpenApiCustomizer {
 
-    /** The name may have a suffix that distinguishes operations: {@code {queueName?peekonly=true}}. */
+    /**
+     * Matches a path variable. Its name may have a suffix that distinguishes operations: {@code
+     * {queueName?peekonly=true}}.
+     */
     private static final Pattern PATH_VARIABLE = Pattern.compile("\\{(([^}?#]+)[^}]*)}");
 
     /** The server's root, relative to {@code /v3/api-docs/<id>}. */
@@ -67,7 +71,7 @@ final class Supplement implements RouterOperationCustomizer, OperationCustomizer
         }
     }
 
-    /** The name of the method, capitalized in the queue APIs as their actions are. */
+    /** The handler method's name, capitalized in the cloud APIs to match their action names. */
     private static String operationId(HandlerMethod handler) {
         String name = handler.getMethod().getName();
         return AnnotatedElementUtils.hasAnnotation(handler.getBeanType(), ApiController.class)
@@ -124,7 +128,7 @@ final class Supplement implements RouterOperationCustomizer, OperationCustomizer
         BeanUtils.copyProperties(Json31.mapper().treeToValue(document, OpenAPI.class), api, "specVersion");
     }
 
-    /** @param isOwn whether the patch is for this operation alone, so that all of it must apply */
+    /** @param isOwn whether the patch is specific to this operation, in which case an unknown parameter is an error */
     private void patch(ObjectNode operation, JsonNode patch, boolean isOwn) {
         if (patch.isObject()) {
             patchParameters(operation, patch.path("parameters"), isOwn);
@@ -160,7 +164,10 @@ final class Supplement implements RouterOperationCustomizer, OperationCustomizer
         byName.forEach(parameter -> operation.withArrayProperty("parameters").add(parameter));
     }
 
-    /** Springdoc takes all components of a parameter object for query parameters, but Spring binds the path to them too. */
+    /**
+     * Marks path variables as such. Springdoc treats all components of a parameter object as query parameters, but
+     * Spring also binds path variables to them.
+     */
     private static void declarePathVariables(ObjectNode operation, String path) {
         for (Matcher variable = PATH_VARIABLE.matcher(path); variable.find(); ) {
             for (JsonNode parameter : operation.path("parameters")) {

@@ -8,7 +8,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Sets the clock before anything uses it, keeps it in step with that of the database, and records the time at shutdown. */
+/**
+ * Sets the clock before anything uses it, keeps it in step with the database's clock, and records the time at shutdown.
+ */
 @Component
 final class ClockLifecycle implements SmartLifecycle {
 
@@ -25,7 +27,7 @@ final class ClockLifecycle implements SmartLifecycle {
 
     @Override
     public void start() {
-        reference.read(); // the first call is slow, which would make the clock inexact
+        reference.read(); // warm-up: the first call is too slow to set the clock accurately
         clock.follow(reference);
         running = true;
     }

@@ -14,11 +14,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Wires what nodes need when they share a database. */
+/** Defines the beans that coordinate servers sharing a database. */
 @Configuration(proxyBeanMethods = false)
 class ClusterConfiguration {
 
-    /** Behind a pooler in transaction mode, LISTEN would stay in a session that others get. Nodes then rely on polling. */
+    /**
+     * Uses LISTEN and NOTIFY where possible. Behind a pooler in transaction mode, LISTEN would stay in a session that
+     * other clients get, so servers rely on polling.
+     */
     @Bean
     Wakeups wakeups(
             PolyqueueSettings settings,
@@ -34,7 +37,7 @@ class ClusterConfiguration {
                         DatabaseStatistics.LISTENER, settings.database().timeout()),
                 jdbc,
                 new TransactionTemplate(transactions),
-                cluster.node());
+                cluster.serverNumber());
     }
 
     @Bean
@@ -42,7 +45,7 @@ class ClusterConfiguration {
         return transactions.call(() -> ClusterRow.join(jdbc));
     }
 
-    /** Uses the cluster's secret, so that all nodes accept each other's receipt handles. */
+    /** Uses the cluster's secret, so that all servers accept each other's receipt handles. */
     @Bean
     ReceiptHandles receiptHandles(ClusterRow cluster) {
         return new ReceiptHandles(cluster.receiptSecret());
@@ -50,6 +53,6 @@ class ClusterConfiguration {
 
     @Bean
     UniqueIds uniqueIds(ClusterRow cluster, SteadyClock clock) {
-        return new UniqueIds(cluster.node(), clock);
+        return new UniqueIds(cluster.serverNumber(), clock);
     }
 }

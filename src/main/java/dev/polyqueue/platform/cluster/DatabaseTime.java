@@ -9,17 +9,20 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The clock of the database server, which all nodes follow. */
+/** The database's clock, which all servers follow. */
 @Service
 @Transactional
 class DatabaseTime implements ReferenceTime {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseTime.class);
 
-    // The only statement that reads the database's time. The age of a row's xmin is 1 if no transaction has written
-    // anything since, in any database of the server. What Citus writes on its workers does not show in it.
+    // The only statement that reads the database's time. It also reports whether anything was written since this row:
+    // the age of the row's xmin stays 1 until a transaction writes in any database of the PostgreSQL instance.
+    // Writes on Citus workers are not reflected.
     private static final String READ = """
-            SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint, since, millis, age(xmin) > 1 FROM clock_lead
+            SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now_millis, since, millis,
+                   age(xmin) > 1 AS written_since
+            FROM clock_lead
             """;
 
     private static final String REPLACE = """
@@ -39,9 +42,9 @@ class DatabaseTime implements ReferenceTime {
     public Reading read() {
         return jdbc.sql(READ)
                 .query((row, n) -> new Reading(
-                        row.getLong(1),
-                        new Lead(row.getLong(2), row.getLong(3)),
-                        row.getBoolean(4) || distribution.citus()))
+                        row.getLong("now_millis"),
+                        new Lead(row.getLong("since"), row.getLong("millis")),
+                        row.getBoolean("written_since") || distribution.citus()))
                 .single();
     }
 
@@ -52,8 +55,8 @@ class DatabaseTime implements ReferenceTime {
                 .update();
         if (replaced == 1 && lead.millis() > known.at(lead.since())) {
             log.warn(
-                    "The database's clock was set back. Timestamps of messages are {} s ahead of it. They advance more slowly "
-                            + "until the clock has caught up, in about {} min",
+                    "The database's clock was set back. Timestamps of messages are {} s ahead of it. They advance "
+                            + "more slowly until the clock has caught up, in about {} min",
                     TimeUnit.MILLISECONDS.toSeconds(lead.millis()),
                     TimeUnit.MILLISECONDS.toMinutes(lead.millis() * Lead.SLOWER_BY_ONE_IN) + 1);
         }

@@ -26,24 +26,24 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
- * Wake-ups through LISTEN and NOTIFY. A notifying transaction holds a lock on the whole database server while it
- * commits. There is therefore at most one NOTIFY every 10 ms, for all consumer groups announced since the last one.
+ * Wakes other servers through LISTEN and NOTIFY. A notifying transaction holds an instance-wide PostgreSQL lock while
+ * it commits, so wake-ups are batched into at most one NOTIFY every 10 ms.
  *
- * <p>The listener is the only part of the server that keeps a connection, and the only one that needs a session of its own.
+ * <p>The listener is the only part of the server that holds on to a connection and needs its own session.
  */
 final class NotifiedWakeups implements Wakeups, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(NotifiedWakeups.class);
     static final String CHANNEL = "polyqueue";
     private static final int GROUPS_PER_NOTICE = 500;
-    /** Announces a change of queues. Other numbers are group ids. */
+    /** The payload that announces a change to queues. Any other number is a consumer group ID. */
     private static final int QUEUES = 0;
 
     private static final int LISTEN_MILLIS = 1_000;
     private static final long THROTTLE_MILLIS = 10;
     private static final long RETRY_MILLIS = 1_000;
 
-    /** Opens the listener's connection, on which no answer is awaited for ever. */
+    /** Opens the listener's connection, which must have a read timeout. */
     @FunctionalInterface
     interface Connector {
         Connection connect() throws SQLException;
@@ -57,7 +57,7 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     private final Connector connector;
     private final JdbcClient jdbc;
     private final TransactionOperations transactions;
-    private final String node;
+    private final String serverNumber;
     private final Set<Integer> announced = ConcurrentHashMap.newKeySet();
     private final Semaphore pending = new Semaphore(0);
     private final List<IntConsumer> listeners = new CopyOnWriteArrayList<>();
@@ -65,12 +65,12 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
-    /** @param node number of this node, whose own notifications are ignored */
-    NotifiedWakeups(Connector connector, JdbcClient jdbc, TransactionOperations transactions, int node) {
+    /** @param serverNumber this server's number, used to ignore its own notifications */
+    NotifiedWakeups(Connector connector, JdbcClient jdbc, TransactionOperations transactions, int serverNumber) {
         this.connector = connector;
         this.jdbc = jdbc;
         this.transactions = transactions;
-        this.node = Integer.toString(node);
+        this.serverNumber = Integer.toString(serverNumber);
         start("notify", this::sendNotifications);
         start("listen", this::receiveNotifications);
     }
@@ -135,7 +135,8 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
             pending.drainPermits();
             List<Integer> groups = take();
             if (!groups.isEmpty()) {
-                String notice = groups.stream().map(String::valueOf).collect(Collectors.joining(",", node + ":", ""));
+                String notice =
+                        groups.stream().map(String::valueOf).collect(Collectors.joining(",", serverNumber + ":", ""));
                 transactions.executeWithoutResult(status -> jdbc.sql("SELECT pg_notify(?, ?)")
                         .params(CHANNEL, notice)
                         .query(row -> {}));
@@ -164,7 +165,7 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
             while (!closed) {
                 PGNotification[] received = notifications.getNotifications(LISTEN_MILLIS);
                 if (received == null || received.length == 0) {
-                    statement.execute(""); // fails if it is the connection that is silent, and not the other servers
+                    statement.execute(""); // a ping, to tell a dead connection from a quiet one
                 } else {
                     Stream.of(received).forEach(notice -> handle(notice.getParameter()));
                 }
@@ -174,7 +175,7 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
 
     private void handle(String notice) {
         int colon = notice.indexOf(':');
-        if (colon < 0 || notice.substring(0, colon).equals(node)) {
+        if (colon < 0 || notice.substring(0, colon).equals(serverNumber)) {
             return;
         }
         for (String group : notice.substring(colon + 1).split(",")) {

@@ -23,12 +23,13 @@ final class BundledDiskSpace implements DiskSpace {
     private static final String VACUUM = "VACUUM delivery, fifo_delivery, payload, publication";
 
     /**
-     * Estimates the space in these tables that deleted messages have left. PostgreSQL reuses it, but returns only the end
-     * of a file to the disk. The estimate is low: it counts on 70 % of each file, and on 2 kB for each row whose size is
-     * unknown, which is the size of a chunk in a TOAST table.
+     * Estimates the space that deleted messages have left in these tables. PostgreSQL reuses such space, but returns it
+     * to the file system only at the end of a file. The estimate is conservative: it assumes that 70 % of each file is
+     * usable, and that a row of unknown width takes 2 kB, the size of a TOAST chunk.
      */
     private static final String REUSABLE_BYTES = """
             SELECT sum(greatest(0, 0.7 * pg_relation_size(file.oid) - file.reltuples * coalesce(width.bytes, 2048)))
+                   AS reusable
             FROM pg_class message_table
             JOIN pg_class file ON file.oid IN (message_table.oid, message_table.reltoastrelid),
             LATERAL (SELECT 32 + sum(avg_width) AS bytes FROM pg_stats WHERE tablename = file.relname) width
@@ -64,12 +65,12 @@ final class BundledDiskSpace implements DiskSpace {
     }
 
     private synchronized boolean hasRoom(long bytes, long free) {
-        long left = free - 2 * bytes; // written to a table and to the log
+        long left = free - 2 * bytes; // written to a table and to the WAL
         if (left >= disk.reserve()) {
             return true;
         }
         shortOfSpace = true;
-        // The reusable space may be in another table than the one that is written, so most of the reserve stays free
+        // The reusable space may be in a different table than the one being written, so keep most of the reserve free
         if (bytes < reusableBytes && left >= disk.reserve() / 8 * 7) {
             reusableBytes -= bytes;
             return true;
@@ -77,20 +78,23 @@ final class BundledDiskSpace implements DiskSpace {
         return false;
     }
 
-    /** Autovacuum and checkpoints wait for more changes, which do not come while sends are refused. */
+    /**
+     * Runs VACUUM and CHECKPOINT when space is short. PostgreSQL starts them itself only after more writes, which do
+     * not happen while sends are refused.
+     */
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     void reclaim() {
         if (!needsReclaiming()) {
             return;
         }
-        // Not from the pool, because VACUUM cannot run in a transaction
+        // Bypasses the pool, because VACUUM cannot run in a transaction
         try (Connection connection = database.connect("polyqueue vacuum", VACUUM_TIMEOUT);
                 Statement statement = connection.createStatement()) {
             statement.execute(VACUUM);
             statement.execute("CHECKPOINT");
             try (ResultSet row = statement.executeQuery(REUSABLE_BYTES)) {
                 row.next();
-                reclaimed(row.getLong(1));
+                recordReclaimed(row.getLong("reusable"));
             }
         } catch (SQLException e) {
             log.debug("Cannot reclaim disk space", e); // the connection pool reports outages
@@ -101,7 +105,7 @@ final class BundledDiskSpace implements DiskSpace {
         return shortOfSpace || disk.free() < disk.reserve();
     }
 
-    private synchronized void reclaimed(long reusable) {
+    private synchronized void recordReclaimed(long reusable) {
         shortOfSpace = false;
         reusableBytes = reusable;
     }

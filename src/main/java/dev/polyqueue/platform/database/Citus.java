@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** What a server asks a database about Citus before it uses it. */
+/** Detects Citus and checks the cluster's configuration at startup. */
 final class Citus {
 
     private static final Logger log = LoggerFactory.getLogger(Citus.class);
@@ -24,7 +24,7 @@ final class Citus {
             FROM pg_dist_node WHERE noderole = 'primary' ORDER BY groupid
             """;
 
-    /** A node of a cluster, as one of them knows it. */
+    /** A cluster node as listed in {@code pg_dist_node}. {@code self} marks the node that was queried. */
     record Member(String address, boolean coordinator, boolean self) {}
 
     private Citus() {}
@@ -38,11 +38,11 @@ final class Citus {
     }
 
     /**
-     * Checks that the database is a coordinator, and that the nodes belong to it. A node that is down does not prevent the start.
+     * Checks that the database is a coordinator and that the given nodes belong to its cluster. A node that is down
+     * does not prevent startup.
      *
-     * @param connection to the database
      * @param nodes hosts with optional ports
-     * @throws DatabaseSetupException if not
+     * @throws DatabaseSetupException if a check fails
      */
     static void check(Database database, Connection connection, List<String> nodes) {
         if (!nodes.isEmpty() && !isInstalled(connection)) {
@@ -51,13 +51,14 @@ final class Citus {
         }
         List<Member> members = members(connection);
         if (!members.isEmpty() && !members.get(0).coordinator()) {
-            throw new DatabaseSetupException("The Citus cluster of " + database.display() + " does not know its coordinator. "
-                    + "Run SELECT citus_set_coordinator_host('host', port) on the coordinator, and let "
-                    + "POLYQUEUE_DATABASE_URL lead there.");
+            throw new DatabaseSetupException(
+                    "The Citus cluster of " + database.display() + " does not know its coordinator. "
+                            + "Run SELECT citus_set_coordinator_host('host', port) on the coordinator, and point "
+                            + "POLYQUEUE_DATABASE_URL at it.");
         }
         if (!members.isEmpty() && !members.get(0).self()) {
-            throw new DatabaseSetupException("The database " + database.display() + " is a Citus worker. Let "
-                    + "POLYQUEUE_DATABASE_URL lead to the coordinator, which it knows as "
+            throw new DatabaseSetupException("The database " + database.display() + " is a Citus worker. Point "
+                    + "POLYQUEUE_DATABASE_URL at the coordinator, which it knows as "
                     + members.get(0).address() + ". Workers belong in POLYQUEUE_DATABASE_NODES.");
         }
         nodes.forEach(node -> checkNode(database, node, members));
@@ -82,16 +83,17 @@ final class Citus {
                 throw new DatabaseSetupException(named + " refuses the connection: " + Outage.reason(e)
                         + ". Each node needs the database, the user and the password of POLYQUEUE_DATABASE_URL.");
             }
-            log.warn("{} cannot be reached, and is used when it can: {}", named, Outage.reason(e));
+            log.warn("{} cannot be reached, and will be used once it responds: {}", named, Outage.reason(e));
         }
     }
 
-    /** The coordinator is first. None without Citus. */
+    /** Lists the cluster's nodes, the coordinator first. Empty without Citus. */
     private static List<Member> members(Connection connection) {
         return isInstalled(connection)
                 ? jdbc(connection)
                         .sql(MEMBERS)
-                        .query((row, n) -> new Member(row.getString(1), row.getBoolean(2), row.getBoolean(3)))
+                        .query((row, n) -> new Member(
+                                row.getString("address"), row.getBoolean("coordinator"), row.getBoolean("self")))
                         .list()
                 : List.of();
     }

@@ -5,11 +5,11 @@ import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** Statements about the nodes of a Citus cluster. They run on the coordinator. */
+/** Queries the nodes of a Citus cluster. All statements run on the coordinator. */
 @Repository
 class CitusRepository {
 
-    /** Opens a new connection to each worker, so it does not hang on one that has gone silent. */
+    /** Runs a command on each worker over a new connection, so it cannot hang on a dead connection. */
     private static final String ON_WORKERS = """
             SELECT nodename || ':' || nodeport AS worker, success, result FROM run_command_on_workers(:command)
             """;
@@ -31,10 +31,10 @@ class CitusRepository {
     private static final String WRITE = "INSERT INTO coordinator_write VALUES (decode(repeat('00', 65536), 'hex'))";
 
     /**
-     * What a worker has answered.
+     * A worker's response to a query.
      *
-     * @param worker its host and port
-     * @param result the only value of the only row, or the error
+     * @param worker the worker's host and port
+     * @param result the query's single value, or the error message
      */
     record Answer(String worker, boolean success, String result) {}
 
@@ -44,16 +44,17 @@ class CitusRepository {
         this.jdbc = jdbc;
     }
 
-    /** Whether the migrations have distributed the tables. A database has the extension for a while before. */
+    /** Whether the migrations have distributed the tables. The extension is installed some time before that. */
     boolean areTablesDistributed() {
         return jdbc.sql(DISTRIBUTED).query(Boolean.class).single();
     }
 
-    /** @param query returns one value */
+    /** Runs a query that returns a single value on every worker. */
     List<Answer> askWorkers(String query) {
         return jdbc.sql(ON_WORKERS)
                 .param("command", query)
-                .query((row, n) -> new Answer(row.getString(1), row.getBoolean(2), row.getString(3)))
+                .query((row, n) ->
+                        new Answer(row.getString("worker"), row.getBoolean("success"), row.getString("result")))
                 .list();
     }
 
@@ -61,13 +62,13 @@ class CitusRepository {
     Set<Long> storedOn(List<String> workers) {
         return Set.copyOf(jdbc.sql(STORED_ON)
                 .param("workers", workers.toArray(String[]::new))
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("id"))
                 .list());
     }
 
-    /** For each node that has shards, an ID of no queue, whose messages would be there. */
+    /** Returns one unused queue ID per node with shards, chosen so that the queue's messages would be on that node. */
     List<Long> unusedQueueIdOfEachNode() {
-        return jdbc.sql(ONE_FOR_EACH_NODE).query((row, n) -> row.getLong(1)).list();
+        return jdbc.sql(ONE_FOR_EACH_NODE).query((row, n) -> row.getLong("id")).list();
     }
 
     /** Writes enough to need new space on the coordinator's disk. The transaction must roll back. */

@@ -9,30 +9,33 @@ import java.sql.Statement;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 
-/** Finds out whether a database URL leads to a pooler that gives each transaction any session, as PgBouncer does in transaction mode. */
+/**
+ * Detects a connection pooler that may run each transaction in a different session, such as PgBouncer in transaction
+ * mode.
+ */
 final class ConnectionPooler {
 
     private static final int ATTEMPTS = 5;
-    private static final String OWN_NAME =
+    private static final String FIND_OWN_STATEMENT_NAME =
             "SELECT name FROM pg_prepared_statements WHERE statement LIKE '%Polyqueue looks for this statement%'";
 
-    /** What the driver calls its prepared statements. Poolers that keep track of them choose other names. */
+    /** The prefix of the driver's prepared statement names. Poolers that track prepared statements rename them. */
     private static final String DRIVER_PREFIX = "S_";
 
     private ConnectionPooler() {}
 
     /**
-     * Whether transactions share sessions.
+     * Whether the transactions of different clients share sessions.
      *
-     * @throws DatabaseSetupException if they do and the URL allows prepared statements that the pooler would mix up, which could execute a
-     *     statement of another client
+     * @throws DatabaseSetupException if they do, and the driver uses prepared statements that the pooler does not
+     *     track. One client could then execute another client's statement
      */
     static boolean sharesSessions(Database database) {
         try (Connection one = database.connect()) {
             PGConnection driver = one.unwrap(PGConnection.class);
             boolean prepares = driver.getPrepareThreshold() != 0;
             driver.setPrepareThreshold(0);
-            if (backend(one) == driver.getBackendPID() || !changesSessions(one, database)) {
+            if (backendPid(one) == driver.getBackendPID() || !changesSessions(one, database)) {
                 return false;
             }
             if (prepares && !tracksPreparedStatements(one)) {
@@ -40,19 +43,23 @@ final class ConnectionPooler {
             }
             return true;
         } catch (SQLException e) {
-            throw new DatabaseSetupException("Cannot query the database " + database.display() + ": " + e.getMessage(), e);
+            throw new DatabaseSetupException(
+                    "Cannot query the database " + database.display() + ": " + e.getMessage(), e);
         }
     }
 
-    /** A pooler gives the session that was used last to the next transaction, or goes through all in turn. Both show here. */
+    /**
+     * Compares the backend process IDs of two connections. This detects both poolers that reuse the most recent session
+     * and those that go round-robin.
+     */
     private static boolean changesSessions(Connection one, Database database) throws SQLException {
         try (Connection other = database.connect()) {
             other.unwrap(PGConnection.class).setPrepareThreshold(0);
             other.setAutoCommit(false);
-            int first = backend(one);
+            int first = backendPid(one);
             boolean changed = false;
             for (int i = 0; i < ATTEMPTS && !changed; i++) {
-                changed = backend(other) == first || backend(one) != first;
+                changed = backendPid(other) == first || backendPid(one) != first;
                 other.rollback();
             }
             return changed;
@@ -61,11 +68,11 @@ final class ConnectionPooler {
 
     private static boolean tracksPreparedStatements(Connection connection) throws SQLException {
         connection.setAutoCommit(false);
-        try (PreparedStatement find = connection.prepareStatement(OWN_NAME);
+        try (PreparedStatement find = connection.prepareStatement(FIND_OWN_STATEMENT_NAME);
                 Statement cleanup = connection.createStatement()) {
             find.unwrap(PGStatement.class).setPrepareThreshold(1);
             ResultSet row = find.executeQuery();
-            String name = row.next() ? row.getString(1) : "";
+            String name = row.next() ? row.getString("name") : "";
             if (name.startsWith(DRIVER_PREFIX)) {
                 cleanup.execute(
                         "DEALLOCATE " + connection.unwrap(PGConnection.class).escapeIdentifier(name));
@@ -82,11 +89,11 @@ final class ConnectionPooler {
         }
     }
 
-    private static int backend(Connection connection) throws SQLException {
+    private static int backendPid(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT pg_backend_pid()")) {
+                ResultSet row = statement.executeQuery("SELECT pg_backend_pid() AS pid")) {
             row.next();
-            return row.getInt(1);
+            return row.getInt("pid");
         }
     }
 }

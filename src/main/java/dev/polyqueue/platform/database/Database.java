@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
 /**
- * The JDBC URL of a database and the credentials for it.
+ * A database's JDBC URL and credentials.
  *
- * @param properties further settings of the driver, such as {@code sslmode}
+ * @param properties additional driver properties, such as {@code sslmode}
  */
 record Database(
         String jdbcUrl, @Nullable String user, @Nullable String password, Map<String, String> properties) {
@@ -28,7 +28,7 @@ record Database(
     /** Long enough for a database that is very busy. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
-    /** A host that is silent leaves time to try the next one. */
+    /** Driver parameters that pick a random host, with short timeouts that leave time to try the next one. */
     private static final String ANY_HOST = "loadBalanceHosts=true&connectTimeout=2&sslResponseTimeout=2000";
 
     private static final String JDBC = "jdbc:postgresql:";
@@ -52,14 +52,14 @@ record Database(
     }
 
     /**
-     * The same database and login on other hosts. Each connection goes to one that responds, chosen at random.
+     * Returns the same database and credentials on other hosts. Each connection picks a reachable host at random.
      *
-     * @throws DatabaseSetupException if one is not a host with an optional port
+     * @throws DatabaseSetupException if an entry is not a host with an optional port
      */
     Database at(List<String> hosts) {
         for (String host : hosts) {
             if (!HOST.matcher(host).matches() || Driver.parseURL(JDBC + "//" + host + "/", null) == null) {
-                // Not quoted, because it may be a login, or any part of one that has a comma
+                // The entry is not quoted, because it may contain credentials, or a fragment of them split at a comma
                 throw new DatabaseSetupException("POLYQUEUE_DATABASE_NODES must be hosts with optional ports, such as "
                         + "worker-1:5432,worker-2:5432, but its entry " + (hosts.indexOf(host) + 1) + " is not.");
             }
@@ -80,8 +80,8 @@ record Database(
         }
         Matcher uri = URI.matcher(trimmed);
         if (!uri.matches()) {
-            throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL must be " + VALID_FORMS + ", but is " + hidden(trimmed)
-                    + ". Polyqueue supports no database but PostgreSQL.");
+            throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL must be " + VALID_FORMS + ", but is "
+                    + hidden(trimmed) + ". Polyqueue supports no database but PostgreSQL.");
         }
         String[] credentials =
                 uri.group("user") == null ? new String[0] : uri.group("user").split(":", 2);
@@ -99,8 +99,8 @@ record Database(
                         .allMatch(host -> HOST.matcher(host).matches())
                 && Driver.parseURL(jdbcUrl, null) != null;
         if (!valid) {
-            throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL must be " + VALID_FORMS + ", but is " + hidden(given)
-                    + ". Special characters must be escaped, for example @ as %40.");
+            throw new DatabaseSetupException("POLYQUEUE_DATABASE_URL must be " + VALID_FORMS + ", but is "
+                    + hidden(given) + ". Special characters must be escaped, for example @ as %40.");
         }
         return new Database(jdbcUrl, user, password);
     }
@@ -110,7 +110,7 @@ record Database(
         return connect(APPLICATION_NAME, STARTUP_TIMEOUT);
     }
 
-    /** @param timeout how long to wait for the login and for each answer */
+    /** @param timeout how long to wait for the login and for each response */
     Connection connect(String applicationName, Duration timeout) throws SQLException {
         Properties all = driverProperties(applicationName, timeout, timeout);
         properties.forEach(all::putIfAbsent);
@@ -127,7 +127,7 @@ record Database(
         return connection;
     }
 
-    /** Settings of the driver with which none of its waits is endless. Parameters of the URL override them. */
+    /** Returns driver properties that put a timeout on every wait. URL parameters override them. */
     static Properties driverProperties(String applicationName, Duration loginTimeout, Duration socketTimeout) {
         Properties properties = new Properties();
         properties.setProperty("ApplicationName", applicationName);
@@ -148,7 +148,7 @@ record Database(
         return display();
     }
 
-    /** Hides everything that may be part of a password, even if more of the URL disappears with it. */
+    /** Masks everything that may be part of a password, even if that hides more of the URL. */
     private static String hidden(String url) {
         return PASSWORD_PARAMETER.matcher(url.replaceFirst("//.*@", "//…@")).replaceAll("…");
     }

@@ -32,8 +32,8 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Transactions and their executors. Spring Boot configures the connection pool, Flyway and Hibernate. JPA's transaction manager also
- * serves {@code JdbcClient}. Services open the transactions, repositories do not.
+ * Defines the beans for transactions and their executors. Spring Boot configures the connection pool, Flyway and
+ * Hibernate. JPA's transaction manager also serves {@code JdbcClient}. Services open transactions; repositories do not.
  */
 @Configuration(proxyBeanMethods = false)
 @EntityScan("dev.polyqueue.engine")
@@ -76,14 +76,14 @@ class DatabaseConfiguration {
                 .orElse(DiskSpace.UNKNOWN);
     }
 
-    /** Spring Boot does this for the pool that it has configured. */
+    /** Registers the node pool's metrics. Spring Boot does that only for the pool it has configured. */
     @Bean
     @DependsOn("dataSource")
     MeterBinder nodePoolMeters(PoolSupervisor pool) {
         return pool::measureNodePool;
     }
 
-    /** Puts {@link TransactionRetry} around every transactional method, except those that a batch executor calls. */
+    /** Applies {@link TransactionRetry} to every transactional method, except those that a batch executor calls. */
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static Advisor transactionRetry(TransactionAttributeSource transactional, Environment environment) {
@@ -97,7 +97,7 @@ class DatabaseConfiguration {
                         && !List.of(method.getParameterTypes()).contains(Batch.class);
             }
 
-            /** Part of the key under which Spring remembers the proxy classes that it has generated. */
+            /** Spring uses this text in the cache key of generated proxy classes, so it must be constant. */
             @Override
             public String toString() {
                 return "transactional methods without a batch";
@@ -112,13 +112,13 @@ class DatabaseConfiguration {
         return new Transactions(new TransactionTemplate(manager), timeouts);
     }
 
-    /** For queries that take a few milliseconds, however large the queue is. */
+    /** Runs queries that take a few milliseconds regardless of the queue's size. */
     @Bean
     TransactionExecutor shortTransactions(Transactions transactions, DatabaseTimeouts timeouts) {
         return new TransactionExecutor("query", 3, transactions, timeouts);
     }
 
-    /** For what reads or changes a whole queue, and must not delay the short queries. */
+    /** Runs work that reads or changes a whole queue, so that it does not delay the short queries. */
     @Bean
     TransactionExecutor longTransactions(PlatformTransactionManager manager, DatabaseTimeouts timeouts) {
         TransactionTemplate transactions = new TransactionTemplate(manager);

@@ -12,8 +12,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Part of the server's readiness: whether a send would work now, and if not, why. While a Citus worker is down, a server stays
- * ready for the queues on the others: no other server could do better.
+ * The database's readiness check: reports whether a send would succeed now, and if not, why. The server stays ready
+ * while a Citus worker is down, because queues on other workers still work and no other server could do better.
  */
 final class DatabaseHealth implements HealthIndicator {
 
@@ -25,21 +25,21 @@ final class DatabaseHealth implements HealthIndicator {
 
     private final Supplier<CompletableFuture<?>> probe;
     private final DatabaseStatus status;
-    private final Duration patience;
+    private final Duration timeout;
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
     private volatile boolean succeeded = true;
     private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
 
-    /** @param probe commits a write the way that sends do */
-    DatabaseHealth(Supplier<CompletableFuture<?>> probe, DatabaseStatus status, Duration patience) {
+    /** @param probe commits a write through the same path as a send */
+    DatabaseHealth(Supplier<CompletableFuture<?>> probe, DatabaseStatus status, Duration timeout) {
         this.probe = probe;
         this.status = status;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
     public Health health() {
-        // The probe may be the first to meet a failed worker
+        // Checks the workers again after the probe, which may be the first call to hit a failed one
         if (status.outage() == null && (status.hasFailedWorker() || canStore() || status.hasFailedWorker())) {
             return Health.up().build();
         }
@@ -48,7 +48,10 @@ final class DatabaseHealth implements HealthIndicator {
                 .build();
     }
 
-    /** Anybody may ask, so only a few threads wait for a stalled database. The others get the latest result. */
+    /**
+     * Runs the probe. The health endpoint needs no login, so only a few threads may wait for a stalled database; the
+     * others get the latest result.
+     */
     private boolean canStore() {
         if (waiting.tryAcquire()) {
             try {
@@ -62,7 +65,7 @@ final class DatabaseHealth implements HealthIndicator {
 
     private boolean probeSucceeds() {
         try {
-            runningProbe().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            runningProbe().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             return false;

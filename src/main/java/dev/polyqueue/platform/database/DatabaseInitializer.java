@@ -23,24 +23,24 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
                         source(settings, environment), settings.database().nodes())
                 .start();
         context.getDefaultListableBeanFactory().registerSingleton(BEAN, start);
-        // also if the start fails before any bean has asked for it
+        // Stops the database even if startup fails before any bean has used it
         context.getDefaultListableBeanFactory().registerDisposableBean(BEAN, start::close);
     }
 
     private static DatabaseSource source(PolyqueueSettings settings, Environment environment) {
         PolyqueueSettings.Database given = settings.database();
         if (given.url() == null || !given.isGiven()) {
-            // Flyway's settings may ask for other tables than the prepared ones
-            boolean ownMigration = Binder.get(environment)
+            // With custom Flyway settings, the tables may differ from those of the template
+            boolean customFlyway = Binder.get(environment)
                     .bind("spring.flyway", Bindable.mapOf(String.class, String.class))
                     .isBound();
             return new EmbeddedDatabase(
-                    settings.dataDirectory(), ownMigration ? InitialSchema.NONE : new MigratedSchema());
+                    settings.dataDirectory(), customFlyway ? InitialSchema.NONE : new MigratedSchema());
         }
         Map<String, String> properties = Binder.get(environment)
                 .bind(DRIVER_PROPERTIES, Bindable.mapOf(String.class, String.class))
                 .orElseGet(Map::of);
         Database database = Database.parse(given.url(), given.user(), given.password());
-        return new ExternalDatabase(database.withProperties(properties), given.patience());
+        return new ExternalDatabase(database.withProperties(properties), given.startupWait());
     }
 }

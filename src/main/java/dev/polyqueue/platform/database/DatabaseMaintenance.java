@@ -15,13 +15,14 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
-/** Keeps the database usable when other servers freeze, and finds out whether it is. */
+/** Terminates the transactions of frozen servers, and tests whether the database can store messages. */
 @Service
 class DatabaseMaintenance {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseMaintenance.class);
 
-    // A role may end its own sessions. Workers get the text, so it has no parameters.
+    // Terminates this role's sessions that have waited too long for their client inside a transaction. That needs no
+    // special privilege. The statement has no bind parameters, because it is also sent to Citus workers as text.
     private static final String END_FROZEN = """
             SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
             WHERE datname = current_database() AND usename = session_user
@@ -33,17 +34,20 @@ class DatabaseMaintenance {
     /** Only transactions that have written or locked rows have a transaction ID. */
     private static final String HOLDS_LOCKS = "backend_xid IS NOT NULL";
 
-    /** On Citus, the rows may be on other nodes, and waiting for one of those is reported as waiting for the client. */
+    /**
+     * Excludes sessions that are waiting for another Citus node, which PostgreSQL reports as waiting for the client.
+     * {@link #HOLDS_LOCKS} does not work on Citus, because the locked rows may be on other nodes.
+     */
     private static final String WAITS_FOR_NO_NODE = """
             pid <> ALL (ARRAY(
               SELECT citus_pid_for_gpid(global_pid) FROM citus_stat_activity WHERE is_worker_query AND state = 'active'))""";
 
-    private static final String OWN_NAME = "current_setting('application_name')";
+    private static final String APPLICATION_NAME = "current_setting('application_name')";
 
     /** Large enough to need new space on the disk. */
     private static final int TRIAL_BYTES = 65_536;
 
-    /** The message belongs to no queue. */
+    /** Inserts a trial message that belongs to no queue. */
     private static final String STORE = """
             INSERT INTO delivery (queue_id, consumer_group_id, id, visible_at, sent_at, body)
             VALUES (:queueId, 0, :id, -1, 0, decode(repeat('00', :bytes), 'hex'))
@@ -69,19 +73,20 @@ class DatabaseMaintenance {
     }
 
     /**
-     * Ends the transactions of other servers that have been silent for longer than the idle transaction timeout. PostgreSQL does that
-     * itself between statements, but not while a server sends a statement or reads a result.
+     * Terminates the transactions of servers that have been silent for longer than the idle transaction timeout.
+     * PostgreSQL does that itself between statements, but not while a client is sending a statement or reading a
+     * result.
      */
     @Transactional
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     void endFrozenTransactions() {
-        logEnded(jdbc.sql(endFrozen(OWN_NAME)).query(Long.class).single());
+        logEnded(jdbc.sql(endFrozen(APPLICATION_NAME)).query(Long.class).single());
     }
 
-    /** Does the same on the workers of a Citus cluster, and returns how each has answered. */
+    /** Like {@link #endFrozenTransactions}, on the workers of a Citus cluster. Returns each worker's response. */
     @Transactional
     List<Answer> endFrozenTransactionsOnWorkers() {
-        String name = jdbc.sql("SELECT quote_literal(" + OWN_NAME + ")")
+        String name = jdbc.sql("SELECT quote_literal(" + APPLICATION_NAME + ")")
                 .query(String.class)
                 .single();
         List<Answer> answers = citus.askWorkers(endFrozen(name));
@@ -100,11 +105,11 @@ class DatabaseMaintenance {
 
     private static void logEnded(long sessions) {
         if (sessions > 0) {
-            log.warn("Ended {} database sessions of a server that has gone silent in a transaction", sessions);
+            log.warn("Ended {} database sessions of a server that stopped responding in a transaction", sessions);
         }
     }
 
-    /** Writes and rolls back; throws if messages cannot be stored. On Citus, it tries only the coordinator. */
+    /** Makes a trial write and rolls it back; throws if it fails. On Citus, only the coordinator is tested. */
     @Transactional
     void tryToStore() {
         if (distribution.citus()) {
@@ -123,7 +128,7 @@ class DatabaseMaintenance {
         TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
     }
 
-    /** Throws unless a node answers. */
+    /** Throws if no node responds. */
     @Transactional
     void tryToConnect() {
         jdbc.sql("SELECT 1").query(row -> {});

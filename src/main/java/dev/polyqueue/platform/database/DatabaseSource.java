@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Provides a database: starts the bundled one or waits for an external one. */
 interface DatabaseSource extends AutoCloseable {
 
-    /** Returns the database once it accepts connections. */
+    /** Blocks until the database accepts connections. */
     Database open() throws InterruptedException;
 
     /** The disk of the open database, if it is on this machine. */

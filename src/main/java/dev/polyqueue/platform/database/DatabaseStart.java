@@ -15,7 +15,8 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Starts the bundled database or waits for an external one, in a background thread. The getters block until it accepts connections.
+ * Starts the bundled database or waits for an external one, in a background thread. The getters block until it accepts
+ * connections.
  *
  * <p>Spring destroys this bean after the connection pool that depends on it, so the bundled PostgreSQL stops last.
  */
@@ -31,7 +32,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     private volatile boolean hasCitus;
     private volatile int version;
 
-    /** @param nodes of a Citus cluster, as hosts with optional ports */
+    /** @param nodes the Citus nodes, as hosts with optional ports */
     DatabaseStart(DatabaseSource source, List<String> nodes) {
         this.nodes = nodes;
         this.source = source;
@@ -85,17 +86,20 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
             hasCitus = Citus.isInstalled(connection);
             Citus.check(database, connection, nodes);
         } catch (SQLException | DataAccessException e) {
-            throw new DatabaseSetupException("Cannot query the database " + database.display() + ": " + e.getMessage(), e);
+            throw new DatabaseSetupException(
+                    "Cannot query the database " + database.display() + ": " + e.getMessage(), e);
         }
     }
 
-    /** Whether the database had the extension Citus when this server started. The migrations then distribute the tables. */
+    /**
+     * Whether the Citus extension was installed when this server started. If so, the migrations distribute the tables.
+     */
     boolean hasCitus() {
         database();
         return hasCitus;
     }
 
-    /** The database on the nodes that may take the writer's transactions, if there are such. */
+    /** The database as reached through the configured Citus nodes; empty if none are configured. */
     Optional<Database> nodes() {
         return nodes.isEmpty() ? Optional.empty() : Optional.of(database().at(nodes));
     }
@@ -112,7 +116,9 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
         return version;
     }
 
-    /** Whether a connection pooler gives each transaction any session, so that nothing may outlast a transaction. */
+    /**
+     * Whether a connection pooler shares sessions among clients, so that no session state may outlive a transaction.
+     */
     public boolean sharesSessions() {
         database();
         return sharesSessions;
@@ -121,7 +127,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     /**
      * Opens a connection outside the connection pool.
      *
-     * @param timeout how long to wait for the login and for each answer
+     * @param timeout how long to wait for the login and for each response
      */
     public Connection connect(String applicationName, Duration timeout) throws SQLException {
         return database().connect(applicationName, timeout);

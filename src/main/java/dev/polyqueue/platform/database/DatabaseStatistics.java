@@ -19,8 +19,8 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What PostgreSQL knows about its own state. Reads only its statistics, which takes a few milliseconds however large it is. The
- * columns are named like the components of the records. On Citus, the workers' figures are added.
+ * Reads PostgreSQL's statistics views, which takes a few milliseconds regardless of the database's size. Column aliases
+ * match the record components. On Citus, the workers' figures are included.
  */
 @Service
 @Transactional(readOnly = true)
@@ -49,7 +49,10 @@ public class DatabaseStatistics {
             ORDER BY since LIMIT 1
             """;
 
-    /** A shard has the name of its table and a number. Workers get the text, and have a search path of their own. */
+    /**
+     * Sums the statistics of each message table and its shards, which are named {@code <table>_<number>}. The schema is
+     * a literal, because Citus workers get the statement as text and have their own search path.
+     */
     private static final String TABLES = """
             SELECT regexp_replace(relname, '_[0-9]+$', '') AS name, sum(n_live_tup) AS live, sum(n_dead_tup) AS dead,
               round(extract(epoch FROM max(greatest(last_vacuum, last_autovacuum))) * 1000) AS vacuumed
@@ -69,7 +72,7 @@ public class DatabaseStatistics {
         this.distribution = distribution;
     }
 
-    /** The rows of a query from each worker that answers, by its host and port. None without Citus. */
+    /** Runs a query on the Citus workers, and returns the rows of those that respond by host and port. */
     private <T> Map<String, List<T>> onWorkers(String query, Class<T> row) {
         if (!distribution.citus()) {
             return Map.of();
@@ -81,7 +84,7 @@ public class DatabaseStatistics {
                         answer -> JsonMapper.shared().readerForListOf(row).readValue(answer.result())));
     }
 
-    /** @param bytes what it takes on the disk */
+    /** @param bytes the database's size on disk */
     public record Version(String version, long bytes) {}
 
     /** The version of PostgreSQL and the size of the database. */
@@ -102,7 +105,10 @@ public class DatabaseStatistics {
      */
     public record Server(@Nullable String address, long since) {}
 
-    /** The servers that share the database. None if it has a server of its own, or if servers do not listen for notifications. */
+    /**
+     * Lists the servers that share the database, by their listener connections. Empty if the servers do not use
+     * notifications, as with the bundled database.
+     */
     public List<Server> servers() {
         return jdbc.sql(SERVERS)
                 .param("listener", LISTENER)
@@ -113,15 +119,15 @@ public class DatabaseStatistics {
     /**
      * An open transaction.
      *
-     * @param process the number of its process; null if it is prepared and needs none
-     * @param owner its user, followed by the Citus worker if it is on one
-     * @param client the name of the program, or of the prepared transaction
-     * @param since epoch milliseconds
+     * @param process the backend's process ID; null for a prepared transaction
+     * @param owner the database user, followed by the Citus worker if the transaction runs on one
+     * @param client the application name, or the ID of the prepared transaction
+     * @param since the start time in epoch milliseconds
      */
     public record Transaction(@Nullable Integer process, String owner, String client, long since) {
 
         /**
-         * For how many seconds it has been open.
+         * The transaction's age in seconds.
          *
          * @param now epoch milliseconds; may differ a little from the database's clock
          */
@@ -130,7 +136,7 @@ public class DatabaseStatistics {
         }
     }
 
-    /** The transaction that has been open for longest. PostgreSQL keeps all rows that were deleted since it began. */
+    /** Finds the oldest open transaction. PostgreSQL cannot vacuum rows that were deleted after it began. */
     public Optional<Transaction> oldestTransaction() {
         List<Transaction> oldest = new ArrayList<>(
                 jdbc.sql(OLDEST_TRANSACTION).query(Transaction.class).list());

@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Tracks outages of the database. The connection pool reports that an outage has begun. A trial message shows that it is
- * over, because there may be no requests that could: load balancers send none to a server that is not ready.
+ * Tracks database outages. The connection pool reports the start of an outage, and a periodic trial write detects its
+ * end. Requests cannot be relied on for that, because load balancers send none to a server that is not ready.
  *
- * <p>The workers of a Citus cluster have a status of their own, since an outage there stops only some of the queues.
+ * <p>Citus workers have a separate status, since an outage there affects only some of the queues.
  */
 public final class DatabaseStatus {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseStatus.class);
-    private static final long BETWEEN_WARNINGS = TimeUnit.MINUTES.toNanos(1);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Consumer<Outage> trial;
     private final @Nullable DatabaseStatus workers;
@@ -34,7 +34,7 @@ public final class DatabaseStatus {
     private long lastFailure;
 
     /**
-     * @param trial is told the current outage, and throws unless messages can be stored
+     * @param trial takes the current outage, and throws if messages still cannot be stored
      * @param workers null if this is the status of the workers
      * @param nanoTime like {@link System#nanoTime}
      */
@@ -44,7 +44,7 @@ public final class DatabaseStatus {
         this.nanoTime = nanoTime;
     }
 
-    /** The current outage of all queues, or null if there is none. */
+    /** The current outage that affects all queues, or null if there is none. */
     @Nullable
     Outage outage() {
         return outage;
@@ -59,7 +59,7 @@ public final class DatabaseStatus {
         return workers == null ? null : workers.explanation();
     }
 
-    /** Whether messages can be stored, in all queues. */
+    /** Whether all queues can store messages. */
     public boolean isAvailable() {
         return outage == null && !hasFailedWorker();
     }
@@ -72,7 +72,7 @@ public final class DatabaseStatus {
         Objects.requireNonNull(workers).failed(kind, failure);
     }
 
-    /** Warns at most once a minute of the same kind of outage, even if it ends and begins again in between. */
+    /** Records a failure. Warns at most once a minute per kind of outage, even if it ends and recurs in between. */
     synchronized void failed(Outage kind, Throwable failure) {
         long now = nanoTime.getAsLong();
         lastFailure = now;
@@ -82,7 +82,7 @@ public final class DatabaseStatus {
         }
         outage = kind;
         Long last = warnings.get(kind);
-        if (started && (last == null || now - last >= BETWEEN_WARNINGS)) {
+        if (started && (last == null || now - last >= WARNING_INTERVAL_NANOS)) {
             warnings.put(kind, now);
             warned = true;
             log.warn(kind.explanation(failure));
@@ -90,8 +90,8 @@ public final class DatabaseStatus {
     }
 
     /**
-     * During an outage, finds out whether it is over. Before the first call,
-     * nothing is logged: an outage then prevents the start, which is reported separately.
+     * Checks whether the current outage is over. Outages are not logged before the first call, because an outage during
+     * startup is reported as a startup failure.
      */
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     public void check() {
@@ -121,7 +121,7 @@ public final class DatabaseStatus {
     }
 
     private synchronized void succeeded(long trialStart) {
-        if (lastFailure - trialStart <= 0) { // otherwise requests still fail
+        if (lastFailure - trialStart <= 0) { // no request has failed since the trial began
             outage = null;
             if (warned) {
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - outageStart);

@@ -6,8 +6,9 @@ import java.net.Socket;
 import javax.net.SocketFactory;
 
 /**
- * Makes the driver's sockets, such that closing one waits for a second at most. Otherwise, Java would not close a TLS socket while
- * another thread is stuck writing to it, and a silent connection could not be aborted. Public, because the driver creates it by name.
+ * Creates the JDBC driver's sockets with a linger time of one second. Without it, Java cannot close a TLS socket while
+ * another thread is blocked writing to it, so a silent connection could not be aborted. The class is public because the
+ * driver instantiates it by name.
  */
 public final class LingeringSocketFactory extends SocketFactory {
 

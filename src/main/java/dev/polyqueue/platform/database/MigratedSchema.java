@@ -10,7 +10,7 @@ import org.flywaydb.core.Flyway;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
-/** The result of all migrations with Flyway's default settings. Every start still validates it. */
+/** The schema that the migrations produce with Flyway's default settings. It is still validated at every startup. */
 final class MigratedSchema implements InitialSchema {
 
     private static final String SCRIPTS = "classpath:db/migration/*.sql";

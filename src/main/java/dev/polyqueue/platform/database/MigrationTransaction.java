@@ -15,13 +15,13 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Makes all that Flyway does one transaction. By itself, Flyway uses many, under the timeouts of the database or the role, and
- * leaves its search path and role in the sessions of a connection pooler.
+ * Runs a whole Flyway migration in one transaction. On its own, Flyway uses many, is subject to the timeouts of the
+ * database or role, and leaves its search path and role behind in a connection pooler's sessions.
  */
 final class MigrationTransaction {
 
-    // Under another application name, other servers do not take it for a frozen transaction and end it.
-    // PostgreSQL has transaction_timeout from version 17 on.
+    // Sets the migration's timeouts. The separate application name keeps other servers from terminating it as a frozen
+    // transaction. transaction_timeout exists only since PostgreSQL 17.
     private static final String BEGIN = """
             SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
             %2$s
@@ -39,9 +39,9 @@ final class MigrationTransaction {
     private MigrationTransaction() {}
 
     /**
-     * @param timeout for each statement, and for each pause between two
-     * @param citus whether the database has that extension
-     * @param migration gets a data source whose connections all take part in the transaction
+     * @param timeout the limit for each statement, and for each pause between statements
+     * @param citus whether the Citus extension is installed
+     * @param migration receives a data source whose connections all join the transaction
      */
     static void run(Connection connection, Duration timeout, boolean citus, Consumer<DataSource> migration)
             throws SQLException {

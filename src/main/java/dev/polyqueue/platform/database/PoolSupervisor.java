@@ -21,13 +21,13 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.stereotype.Component;
 
 /**
- * Wraps the connection pool that Spring Boot has configured in a {@link SupervisedDataSource}. If there are nodes for the transactions
- * of {@link AnyNode}, it adds a pool like that one for them.
+ * Wraps Spring Boot's connection pool in a {@link SupervisedDataSource}. If Citus nodes are configured, it adds a
+ * second pool with the same settings for the transactions of {@link AnyNode}.
  */
 @Component
 class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, DisposableBean {
 
-    // Providers, because a post-processor is created before settings can be bound
+    // Looked up lazily, because a post-processor is created before settings can be bound
     private final ObjectProvider<DatabaseTimeouts> timeouts;
     private final ObjectProvider<DatabaseStatus> status;
     private final ObjectProvider<DatabaseStart> start;
@@ -97,14 +97,14 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
     }
 
     private static void addDriverDefaults(HikariDataSource pool, DatabaseTimeouts timeouts) {
-        // The socket timeout only ends logins that nobody waits for any more. SupervisedDataSource ends calls sooner.
+        // The socket timeout is only a backstop for abandoned logins. SupervisedDataSource aborts calls sooner.
         Duration longestCall = timeouts.request().plusSeconds(2L * DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
         Properties defaults = Database.driverProperties(Database.APPLICATION_NAME, Duration.ofSeconds(5), longestCall);
         defaults.setProperty("prepareThreshold", "1");
         defaults.forEach(pool.getDataSourceProperties()::putIfAbsent);
     }
 
-    /** Whether there is a pool for other nodes than the coordinator. */
+    /** Whether there is a pool for the Citus nodes besides that for the coordinator. */
     boolean hasNodes() {
         return nodePool != null;
     }
@@ -121,12 +121,15 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         supervised.forEach(SupervisedDataSource::renewConnections);
     }
 
-    /** For when a Citus worker has gone silent, which any connection may wait for, now or with its next statement. */
+    /**
+     * Aborts waiting calls and replaces all connections. Called when a Citus worker stops responding, because any
+     * connection may be blocked on it, now or in its next statement.
+     */
     void abandonWaitingCalls() {
         supervised.forEach(SupervisedDataSource::abandonWaitingCalls);
     }
 
-    /** Until now, Hibernate had to read the catalog outside transactions, to validate the schema. */
+    /** Requires transactions only from now on, because Hibernate validates the schema outside a transaction. */
     @Override
     public void afterSingletonsInstantiated() {
         supervised.forEach(SupervisedDataSource::requireTransactions);

@@ -29,7 +29,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 
 /**
- * Runs Flyway so that servers can start together and through a connection pooler, and explains its failures in one line.
+ * Runs Flyway in a way that works for servers starting at the same time and through a connection pooler. Failures are
+ * explained in one line.
  */
 @Component
 class SchemaMigration implements FlywayMigrationStrategy {
@@ -38,17 +39,21 @@ class SchemaMigration implements FlywayMigrationStrategy {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
+    private static final int LOCK_KEY = 7_814_706;
 
-    /** Makes servers that start together take turns. */
-    private static final String LOCK = "SELECT pg_advisory_xact_lock(7814706)";
+    /** Serializes the migrations of servers that start at the same time. */
+    private static final String LOCK = "SELECT pg_advisory_xact_lock(" + LOCK_KEY + ")";
 
-    /** A dump of a Citus cluster has ordinary tables, and a history that says that they were distributed. */
-    private static final String RESTORED = """
+    /**
+     * Detects a restored dump of a Citus cluster: its tables are ordinary ones, although Flyway's history says that
+     * they were distributed.
+     */
+    private static final String IS_RESTORED_DUMP = """
             SELECT to_regclass('coordinator_write') IS NOT NULL
               AND NOT EXISTS (SELECT 1 FROM pg_dist_partition WHERE logicalrelid = to_regclass('coordinator_write'))
             """;
 
-    private static final String MAY_CREATE = """
+    private static final String CREATE_PERMISSION = """
             SELECT coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS allowed,
               coalesce(current_schema(), 'public') AS schema, current_user AS role
             """;
@@ -93,11 +98,11 @@ class SchemaMigration implements FlywayMigrationStrategy {
                 .placeholders(Map.of("citus", Boolean.toString(citus)))
                 .load();
         JdbcTemplate jdbc = new JdbcTemplate(transaction);
-        if (citus && Boolean.TRUE.equals(jdbc.queryForObject(RESTORED, Boolean.class))) {
+        if (citus && Boolean.TRUE.equals(jdbc.queryForObject(IS_RESTORED_DUMP, Boolean.class))) {
             jdbc.execute(LOCK);
             jdbc.update("DELETE FROM " + configuration.getTable() + " WHERE script = 'R__distribute.sql'");
         }
-        // A server that has nothing to migrate takes no lock, so it holds up no other if it freezes now
+        // With nothing to migrate, take no lock, so that this server cannot block others if it freezes now
         if (flyway.validateWithResult().validationSuccessful) {
             return;
         }
@@ -113,14 +118,15 @@ class SchemaMigration implements FlywayMigrationStrategy {
         }
     }
 
-    /** Flyway would retry for ten seconds, and then not say what to do. */
+    /** Fails at once with advice. Flyway would retry for ten seconds, and then not say what to do. */
     private void checkCreatePermission(JdbcTemplate jdbc) {
-        jdbc.query(MAY_CREATE, row -> {
+        jdbc.query(CREATE_PERMISSION, row -> {
             if (!row.getBoolean("allowed")) {
                 String role = row.getString("role");
-                throw new DatabaseSetupException("The user " + role + " has no permission to create tables in the database "
-                        + database + ". Run this as the owner of the database: GRANT USAGE, CREATE ON SCHEMA \""
-                        + row.getString("schema") + "\" TO \"" + role + "\".");
+                throw new DatabaseSetupException(
+                        "The user " + role + " has no permission to create tables in the database "
+                                + database + ". Run this as the owner of the database: GRANT USAGE, CREATE ON SCHEMA \""
+                                + row.getString("schema") + "\" TO \"" + role + "\".");
             }
         });
     }

@@ -16,10 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.IllegalTransactionStateException;
 
-/** A connection of {@link SupervisedDataSource}, from when it is borrowed until it is closed. */
+/**
+ * Wraps a borrowed connection of {@link SupervisedDataSource}: sends the {@link TransactionSettings} with each
+ * transaction's first statement, and records the deadline of each call for the watchdog.
+ */
 final class SupervisedConnection implements InvocationHandler {
 
-    /** Lets the database report its own statement timeout first, after which it is known that nothing was committed. */
+    /**
+     * Extra time that lets the database report its own statement timeout first, which proves that nothing was
+     * committed.
+     */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private static final String TRANSACTION_RESOLUTION_UNKNOWN = "08007";
@@ -36,7 +42,7 @@ final class SupervisedConnection implements InvocationHandler {
     private final boolean transactionRequired;
     private boolean settingsSent;
 
-    /** When the running call must be over, on the scale of {@link System#nanoTime}; null between calls. */
+    /** The running call's deadline, in terms of {@link System#nanoTime}; null between calls. */
     private volatile @Nullable Long deadline;
 
     private volatile long callStart;
@@ -66,7 +72,7 @@ final class SupervisedConnection implements InvocationHandler {
         return deadline != null && System.nanoTime() - callStart > time.toNanos();
     }
 
-    /** Whether a call is running whose transaction has a longer timeout than the usual one. */
+    /** Whether the running call has more time left than the default timeout would allow. */
     boolean isInLongCall() {
         Long until = deadline;
         return until != null
@@ -124,8 +130,9 @@ final class SupervisedConnection implements InvocationHandler {
     }
 
     /**
-     * Citus only warns if a worker misses the second phase of a commit, and completes it later. Until then that worker shows the old
-     * rows: the deletion of a message that was received would find nothing, succeed, and be undone. So nobody may learn the result.
+     * Fails the commit if a Citus worker missed its second phase. Citus only warns about that and completes the commit
+     * later. Until then the worker shows the old rows, so deleting a message just received would find nothing and
+     * report success, and the message would come back. The caller must therefore not see the transaction's result.
      */
     private void requireCommitOnAllNodes() throws SQLException {
         SQLWarning first = target.getWarnings();
@@ -183,7 +190,7 @@ final class SupervisedConnection implements InvocationHandler {
         }
     }
 
-    /** A statement. If it carries the settings in front of the caller's text, it hides their parameter and their results. */
+    /** Wraps a statement. If the settings are prepended to the caller's SQL, it hides their parameter and results. */
     private final class SupervisedStatement implements InvocationHandler {
 
         private final Statement statement;
@@ -204,10 +211,9 @@ final class SupervisedConnection implements InvocationHandler {
                         : supervise(timeout, () -> forward(statement, method, arguments));
             }
             if (name.equals("setQueryTimeout")) {
-                // From @Transactional(timeout). The driver would enforce it with a cancel request, which can go
-                // unanswered too.
+                // Set by @Transactional(timeout). Not passed to the driver, whose cancel request could hang too.
                 timeout = Duration.ofSeconds((int) arguments[0]);
-                if (!settingsSent) { // a connection that is silent already must not get the longer timeout
+                if (!settingsSent) { // Ping first, so that a dead connection does not get the longer timeout
                     supervise(settings.statementTimeout(), () -> target.isValid(0));
                 }
                 return null;

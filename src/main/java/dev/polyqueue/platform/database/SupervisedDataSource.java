@@ -19,16 +19,16 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.scheduling.support.TaskUtils;
 
 /**
- * Hands out connections on which nothing depends on the database session, and no call waits for ever.
+ * Provides connections that rely on no session state and on which no call blocks forever.
  *
- * <p>Every statement must run in a transaction, whose first statement brings the {@link TransactionSettings} along. A call that the
- * database does not answer in time is aborted by a watchdog. The driver's socket timeout cannot do that, because it does not apply
- * to writes. Outages are reported to {@link DatabaseStatus}.
+ * <p>Every statement must run in a transaction, whose first statement also sends the {@link TransactionSettings}. A
+ * watchdog aborts calls that the database does not answer in time. The driver's socket timeout cannot do that, because
+ * it does not apply to writes. Outages are reported to {@link DatabaseStatus}.
  */
 final class SupervisedDataSource extends DelegatingDataSource {
 
     private static final long CHECK_MILLIS = 200;
-    private static final Duration A_WHILE = Duration.ofSeconds(1);
+    private static final Duration ABANDON_AFTER = Duration.ofSeconds(1);
 
     private final Supplier<TransactionSettings> settings;
     private final HikariDataSource pool;
@@ -36,11 +36,11 @@ final class SupervisedDataSource extends DelegatingDataSource {
     private final boolean toWorkers;
     private final Set<SupervisedConnection> inUse = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService watchdog;
-    private volatile boolean started;
+    private volatile boolean transactionsRequired;
 
     /**
-     * @param pool not started yet
-     * @param toWorkers whether its connections lead to any node of a Citus cluster, so that one's failure is not that of all
+     * @param pool a pool that has not been started yet
+     * @param toWorkers whether the pool connects to arbitrary Citus nodes, so that a failure affects only some queues
      */
     SupervisedDataSource(
             HikariDataSource pool, Supplier<TransactionSettings> settings, DatabaseStatus status, boolean toWorkers) {
@@ -62,7 +62,8 @@ final class SupervisedDataSource extends DelegatingDataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        SupervisedConnection connection = new SupervisedConnection(borrow(), settings.get(), started, inUse::remove);
+        SupervisedConnection connection =
+                new SupervisedConnection(borrow(), settings.get(), transactionsRequired, inUse::remove);
         inUse.add(connection);
         return connection.proxy();
     }
@@ -79,7 +80,7 @@ final class SupervisedDataSource extends DelegatingDataSource {
         }
     }
 
-    /** Replaces all connections, because what one of them has met probably applies to the others too. */
+    /** Replaces all connections, because a failure of one probably affects the others too. */
     void renewConnections() {
         HikariPoolMXBean running = pool.getHikariPoolMXBean();
         if (running != null) {
@@ -87,17 +88,20 @@ final class SupervisedDataSource extends DelegatingDataSource {
         }
     }
 
-    /** Replaces all connections, and makes the calls fail that have been running for a while. */
+    /** Replaces all connections, and aborts the calls that have been running for over a second. */
     void abandonWaitingCalls() {
         renewConnections();
-        abort(connection -> connection.hasWaited(A_WHILE));
+        abort(connection -> connection.hasWaited(ABANDON_AFTER));
     }
 
     void requireTransactions() {
-        started = true;
+        transactionsRequired = true;
     }
 
-    /** One silent connection suggests that the others are too, so calls that may take longer get no more time either. */
+    /**
+     * Aborts overdue calls. One silent connection suggests that the others are silent too, so calls with a longer
+     * timeout are aborted with it.
+     */
     private void abortSilent() {
         if (inUse.stream().anyMatch(SupervisedConnection::isOverdue)) {
             renewConnections();
@@ -133,7 +137,7 @@ final class SupervisedDataSource extends DelegatingDataSource {
             }
             if (Outage.isOnOtherNode(failure)) {
                 status.workerFailed(outage, failure);
-                return Override.DO_NOT_EVICT; // the error code is that of a broken connection, but not of this one
+                return Override.DO_NOT_EVICT; // it is Citus's connection that broke, not this one
             }
             if (toWorkers) {
                 status.workerFailed(outage, failure);

@@ -9,16 +9,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every transaction sets for itself, so that no default of the database or the role changes its behaviour, and nothing stays
- * behind in a session that a connection pooler gives to somebody else.
+ * The PostgreSQL settings that every transaction applies locally. This keeps database and role defaults from changing
+ * its behaviour, and leaves nothing behind in a session that a connection pooler passes to another client.
  *
- * <p>One default is left alone: {@code default_transaction_read_only} is how operators and hosting services stop all writes.
+ * <p>{@code default_transaction_read_only} is left alone, because operators and hosting services use it to stop all
+ * writes.
  */
 final class TransactionSettings {
 
-    // READ COMMITTED: a statement must see what was committed while the one before it waited for a lock.
-    // Stricter values of synchronous_commit stay, except on Citus.
-    // PostgreSQL has transaction_timeout from version 17 on.
+    // A statement must see the rows that were committed while the previous statement waited for a lock.
     private static final String ISOLATION = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
     private static final String SELECT = """
             SELECT set_config('statement_timeout', ?, true),
@@ -39,17 +38,18 @@ final class TransactionSettings {
             new Setting("jit", "off"));
 
     /**
-     * Citus commits in one phase if only one worker has written, even if the coordinator has changed ordinary tables too. A crash could
-     * then keep one half. Any write to a table that Citus manages on the coordinator makes it use two.
+     * Forces a two-phase commit. Citus commits in one phase if only one worker has written, even if the coordinator has
+     * changed ordinary tables too, so a crash could keep half of the transaction. Any write to a Citus-managed table on
+     * the coordinator prevents that.
      */
-    private static final String IN_TWO_PHASES = """
+    private static final String FORCE_TWO_PHASE_COMMIT = """
             DO $$ BEGIN
               IF pg_current_xact_id_if_assigned() IS NOT NULL THEN
                 DELETE FROM coordinator_write;
               END IF;
             END $$""";
 
-    /** A busy node may need so long for a new connection. */
+    /** A busy node may take this long to accept a connection. */
     private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     private record Setting(String name, Object value) {}
@@ -60,14 +60,17 @@ final class TransactionSettings {
     private final Duration statementTimeout;
 
     /**
-     * @param everywhere for all nodes of a Citus cluster, which passes on {@code SET LOCAL} but not {@code set_config}
-     * @param here for the node that the connection leads to
+     * @param allNodes the settings for all Citus nodes; Citus propagates {@code SET LOCAL} but not {@code set_config}
+     * @param connectedNode the settings for the connected node only
      */
     private TransactionSettings(
-            DatabaseTimeouts timeouts, List<Setting> everywhere, List<Setting> here, @Nullable String beforeCommit) {
+            DatabaseTimeouts timeouts,
+            List<Setting> allNodes,
+            List<Setting> connectedNode,
+            @Nullable String beforeCommit) {
         this.beforeCommit = beforeCommit;
         List<String> all = new ArrayList<>(List.of(ISOLATION));
-        everywhere.forEach(setting -> all.add("SET LOCAL " + setting.name() + " = '" + setting.value() + "'"));
+        allNodes.forEach(setting -> all.add("SET LOCAL " + setting.name() + " = '" + setting.value() + "'"));
         StringBuilder select = new StringBuilder(SELECT);
         Stream.concat(
                         Stream.of(
@@ -75,7 +78,7 @@ final class TransactionSettings {
                                         "idle_in_transaction_session_timeout",
                                         timeouts.idleTransaction().toMillis()),
                                 new Setting("bytea_output", "hex")),
-                        here.stream())
+                        connectedNode.stream())
                 .forEach(setting ->
                         select.append(",\n  set_config('" + setting.name() + "', '" + setting.value() + "', true)"));
         all.add(select.toString());
@@ -84,16 +87,16 @@ final class TransactionSettings {
         this.statementTimeout = timeouts.request();
     }
 
-    /** For one PostgreSQL server. */
+    /** The settings for PostgreSQL without Citus. */
     static TransactionSettings plain(DatabaseTimeouts timeouts) {
-        List<Setting> here = new ArrayList<>(PLANNER);
-        here.add(new Setting("lock_timeout", timeouts.lock().toMillis()));
-        here.add(new Setting("plan_cache_mode", "force_generic_plan"));
-        return new TransactionSettings(timeouts, List.of(), here, null);
+        List<Setting> connectedNode = new ArrayList<>(PLANNER);
+        connectedNode.add(new Setting("lock_timeout", timeouts.lock().toMillis()));
+        connectedNode.add(new Setting("plan_cache_mode", "force_generic_plan"));
+        return new TransactionSettings(timeouts, List.of(), connectedNode, null);
     }
 
     /**
-     * For the transactions of {@link AnyNode}, which are short.
+     * The settings for the short transactions of {@link AnyNode}.
      *
      * @param version the major version of PostgreSQL
      */
@@ -101,34 +104,35 @@ final class TransactionSettings {
         return citus(timeouts, timeouts.request(), version, null);
     }
 
-    /** For all other transactions on Citus. */
+    /** The settings for all other transactions on Citus. */
     static TransactionSettings coordinator(DatabaseTimeouts timeouts, int version) {
         Duration longest = timeouts.request().plusSeconds(DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
-        return citus(timeouts, longest, version, IN_TWO_PHASES);
+        return citus(timeouts, longest, version, FORCE_TWO_PHASE_COMMIT);
     }
 
     /**
-     * The node that the connection leads to enforces the timeouts of statements and of a silent server. The other nodes are idle
-     * while a transaction works elsewhere, so theirs only free the locks of a node that has gone silent.
+     * The connected node enforces the statement timeout and the idle transaction timeout. The other nodes sit idle
+     * while the transaction works elsewhere, so they get longer timeouts, which only release locks if the connected
+     * node goes silent.
      *
-     * @param longest how long a transaction may take
+     * @param longest the maximum duration of a transaction
      */
     private static TransactionSettings citus(
             DatabaseTimeouts timeouts, Duration longest, int version, @Nullable String beforeCommit) {
-        long silentNode = longest.plus(timeouts.idleTransaction()).toMillis();
-        List<Setting> everywhere = new ArrayList<>(List.of(
+        long remoteTimeout = longest.plus(timeouts.idleTransaction()).toMillis();
+        List<Setting> allNodes = new ArrayList<>(List.of(
                 new Setting("citus.propagate_set_commands", "local"),
-                new Setting("statement_timeout", silentNode),
-                new Setting("idle_in_transaction_session_timeout", silentNode),
+                new Setting("statement_timeout", remoteTimeout),
+                new Setting("idle_in_transaction_session_timeout", remoteTimeout),
                 new Setting("lock_timeout", timeouts.lock().toMillis()),
                 new Setting("synchronous_commit", "on")));
         if (version >= 17) {
-            everywhere.add(new Setting("transaction_timeout", 0));
+            allNodes.add(new Setting("transaction_timeout", 0));
         }
-        everywhere.addAll(PLANNER);
-        // Citus needs the values of parameters to choose a shard. With one connection to each other node for each of
-        // ours, their number is known. Only a warning tells of a commit that a worker has missed.
-        List<Setting> here = List.of(
+        allNodes.addAll(PLANNER);
+        // Custom plans: Citus needs the parameter values to choose a shard. Pool size 1: each of our connections opens
+        // at most one to each other node. Warnings: they are the only sign that a worker has missed a commit.
+        List<Setting> connectedNode = List.of(
                 new Setting("client_min_messages", "warning"),
                 new Setting("plan_cache_mode", "force_custom_plan"),
                 new Setting("citus.max_adaptive_executor_pool_size", 1),
@@ -137,10 +141,10 @@ final class TransactionSettings {
                         Math.max(
                                 MIN_CONNECT_TIMEOUT.toMillis(),
                                 timeouts.request().toMillis() / 5)));
-        return new TransactionSettings(timeouts, everywhere, here, beforeCommit);
+        return new TransactionSettings(timeouts, allNodes, connectedNode, beforeCommit);
     }
 
-    /** The statements. Their only parameter is the statement timeout in milliseconds, as a text. */
+    /** The SQL that applies the settings. Its only parameter is the statement timeout in milliseconds, as a string. */
     String sql() {
         return sql;
     }
@@ -150,13 +154,13 @@ final class TransactionSettings {
         return statements;
     }
 
-    /** The last statement of a transaction that may have written; null if there is none. */
+    /** The statement to run before committing a transaction that may have written; null if there is none. */
     @Nullable
     String beforeCommit() {
         return beforeCommit;
     }
 
-    /** For transactions that declare no timeout of their own. */
+    /** The timeout for transactions that declare none. */
     Duration statementTimeout() {
         return statementTimeout;
     }

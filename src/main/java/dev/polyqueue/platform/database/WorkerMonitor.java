@@ -14,8 +14,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Notices when another server distributes the tables, and from then on which Citus workers do not answer. Requests for their queues then fail at
- * once, and do not hold up the batches of the other queues.
+ * Detects when another server distributes the tables, and from then on which Citus workers are unreachable. Requests
+ * for queues on those workers then fail at once instead of holding up the batches of other queues.
  */
 @Component
 class WorkerMonitor {
@@ -64,10 +64,11 @@ class WorkerMonitor {
                 .toList();
         List<String> workers = failed.stream().map(Answer::worker).toList();
         Set<Long> ids = failed.isEmpty() ? Set.of() : transactions.call(() -> citus.storedOn(workers));
-        boolean more = !unreachable.stream().map(Answer::worker).toList().containsAll(workers);
+        boolean newlyUnreachable =
+                !unreachable.stream().map(Answer::worker).toList().containsAll(workers);
         distribution.setUnreachable(ids);
         unreachable = failed;
-        if (more) {
+        if (newlyUnreachable) {
             pools.abandonWaitingCalls();
         }
         if (!failed.isEmpty()) {

@@ -1,8 +1,8 @@
 /**
- * The database: starts the bundled one or waits for an external one, migrates the schema, and gives every call a deadline.
+ * Starts the bundled database or waits for an external one, migrates the schema, and gives every call a deadline.
  *
- * <p>Nothing can use the database before it is there: its URL is published as Spring Boot's {@code JdbcConnectionDetails}, whose
- * getters block until then.
+ * <p>The URL is published as Spring Boot's {@code JdbcConnectionDetails}, whose getters block until the database is
+ * ready, so no bean can use it too early.
  */
 @NullMarked
 package dev.polyqueue.platform.database;

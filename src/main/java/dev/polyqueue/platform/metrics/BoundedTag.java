@@ -15,8 +15,8 @@ final class BoundedTag implements MeterFilter {
     private final Set<String> values = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param prefix the prefix of the names of the meters that are limited
-     * @param tag the key of the tag
+     * @param prefix the name prefix of the meters to limit
+     * @param tag the tag key
      * @param max the maximum number of values
      */
     BoundedTag(String prefix, String tag, int max) {

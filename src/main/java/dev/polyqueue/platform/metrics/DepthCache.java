@@ -13,8 +13,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Caches the message counts of all queues. Counts them again when they are older than the caller wants, but not before 100 times as
- * long as counting took, so that it takes at most 1 % of the time. Concurrent callers share one count.
+ * Caches the message counts of all queues. A recount happens when the counts are older than the caller allows, but
+ * never sooner than 100 times the duration of the last count, so counting takes at most 1 % of the time. Concurrent
+ * callers share one count.
  */
 @Component
 public final class DepthCache {
@@ -23,8 +24,8 @@ public final class DepthCache {
     private static final int COST_FACTOR = 100;
 
     /**
-     * @param number increases with every count
-     * @param at the engine clock's time of the count, in epoch milliseconds
+     * @param number a sequence number that increases with every count
+     * @param at the time of the count on the engine's clock, in epoch milliseconds
      */
     public record Snapshot(long number, long at, List<Depth> depths, List<Move> moves) {}
 
@@ -43,14 +44,14 @@ public final class DepthCache {
     /**
      * Returns the counts, or empty if the database is unavailable.
      *
-     * @param maxAge how old the counts may be if counting takes little time
+     * @param maxAge the maximum age of the counts; exceeded if counting is slow
      */
     public synchronized Optional<Snapshot> snapshot(Duration maxAge) {
         long start = System.nanoTime();
         if (number == 0 || start - countedAt >= Math.max(maxAge.toNanos(), COST_FACTOR * cost)) {
             latest = count();
             countedAt = System.nanoTime();
-            cost = latest == null ? 0 : countedAt - start; // the wait for a failure says nothing about the next count
+            cost = latest == null ? 0 : countedAt - start; // a slow failure must not delay the next count
         }
         return Optional.ofNullable(latest);
     }

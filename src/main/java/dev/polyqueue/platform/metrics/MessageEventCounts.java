@@ -19,11 +19,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Counts message events on this node since startup, by queue. */
+/** Counts message events on this server since startup, by queue. */
 @Component("eventCounts")
 public final class MessageEventCounts implements MessageObserver {
 
-    /** What happened to a message. The names are those of the metrics. */
+    /** A kind of message event. The metric names are derived from these names. */
     public enum Event {
         SENT("messages accepted by this server"), // without duplicates
         DROPPED("messages accepted by this server that matched no consumer group's filter"),
@@ -98,13 +98,13 @@ public final class MessageEventCounts implements MessageObserver {
         }
     }
 
-    /** How often something has happened to messages of a queue. */
+    /** The number of such events in a queue. */
     public long count(Event event, long queueId) {
         LongAdder[] counts = byQueue.get(queueId);
         return counts == null ? 0 : counts[event.ordinal()].sum();
     }
 
-    /** The ids of the queues in which something has happened. A live view. */
+    /** A live view of the IDs of the queues that have events. */
     public Set<Long> queues() {
         return Collections.unmodifiableSet(byQueue.keySet());
     }

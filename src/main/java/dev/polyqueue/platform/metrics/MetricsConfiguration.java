@@ -34,7 +34,7 @@ class MetricsConfiguration {
      * The settings {@code polyqueue.metrics.*}.
      *
      * @param queues how many queues, and how many topics, get their own series in Prometheus. The rest are summed
-     * @param refresh the minimum time between two counts of messages for Prometheus
+     * @param refresh the minimum time between two message counts for Prometheus
      */
     @ConfigurationProperties("polyqueue.metrics")
     record Settings(
@@ -55,7 +55,9 @@ class MetricsConfiguration {
         return collector;
     }
 
-    /** Looks up {@code TopicService} only when metrics are collected, so that pushes do not wait for it to be created. */
+    /**
+     * Looks up {@code TopicService} only when metrics are collected, so that pushes do not wait for it to be created.
+     */
     @Bean
     PushMetrics pushMetrics(Settings settings, ObjectProvider<TopicService> topics, PrometheusRegistry registry) {
         PushMetrics pushes =
@@ -64,7 +66,7 @@ class MetricsConfiguration {
         return pushes;
     }
 
-    /** Limits the queues that the OCI dialect's meters name in a tag. */
+    /** Limits the number of queues that appear as tag values of the OCI meters. */
     @Bean
     BoundedTag ociQueues(Settings settings) {
         return new BoundedTag("oci_queue.", "resourceId", settings.queues());
@@ -81,7 +83,7 @@ class MetricsConfiguration {
     MeterBinder memoryBudgetMeters(MemoryBudget budget) {
         return registry -> {
             Gauge.builder("polyqueue.memory.budget.used", budget, MemoryBudget::used)
-                    .description("memory that requests and responses with messages take on this server")
+                    .description("memory used by messages in requests and responses on this server")
                     .baseUnit(BaseUnits.BYTES)
                     .register(registry);
             Gauge.builder("polyqueue.memory.budget.limit", budget, MemoryBudget::limit)

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides the series of topics: what was published on this node, and how attempts to push it ended. The first topics
- * that are used get their own series, up to a limit, and keep them until they are deleted. The others are summed.
+ * Exports the topic metrics: publications on this server and the outcomes of push attempts. The first topics to be used
+ * get their own series, up to a limit, and keep them until they are deleted. The rest are summed.
  */
 final class PushMetrics implements PushObserver, MultiCollector {
 
@@ -89,7 +89,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
                 CounterSnapshot.builder().name(PUBLISHED).help("messages that this server has accepted for the topic");
         CounterSnapshot.Builder skipped = CounterSnapshot.builder()
                 .name(SKIPPED)
-                .help("times that a subscription of the topic did not select a message, or was not confirmed");
+                .help("pushes skipped because the subscription did not match or was not confirmed");
         CounterSnapshot.Builder pushes = CounterSnapshot.builder()
                 .name(PUSHES)
                 .help("attempts of this server to push a message to a subscription of the topic");

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Provides the series of queues. They are built for each scrape instead of being registered as Micrometer meters, because
- * queues come and go all the time.
+ * Exports the queue metrics. The series are built for each scrape instead of being registered as Micrometer meters,
+ * because queues come and go all the time.
  */
 final class QueueCollector implements MultiCollector {
 
@@ -110,7 +110,7 @@ final class QueueCollector implements MultiCollector {
         return Labels.of("dialect", dialect, "account", account, "region", region, "queue", queue);
     }
 
-    /** The value of a label. */
+    /** Formats an enum constant as a label value. */
     static String name(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }

@@ -9,7 +9,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Collects the series of queues for one scrape, by metric. */
+/** Collects the queue series of one scrape, by metric. */
 final class QueueSeries {
 
     private static final String MESSAGES = "polyqueue_queue_messages";
@@ -31,7 +31,7 @@ final class QueueSeries {
     private final GaugeSnapshot.Builder ages =
             gauge(AGE, "time since the oldest message in the queue was sent, 0 if the queue is empty");
     private final GaugeSnapshot.Builder noisy =
-            gauge(NOISY, "message groups of a fair queue whose messages come after those of the others");
+            gauge(NOISY, "noisy message groups of a fair queue, whose messages are delivered last");
     private final GaugeSnapshot.Builder queues = gauge(QUEUES, "number of queues");
     private final GaugeSnapshot.Builder moved =
             gauge(MOVED, "messages that the running move tasks have moved out of the queue so far");

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides which queues have their own series: the largest first, and the first by name if equally large. A queue keeps its
- * series until it is deleted, so that series do not come and go.
+ * Decides which queues get their own series: the largest first, with ties broken by name. A queue keeps its series
+ * until it is deleted, so that series do not come and go.
  *
- * <p>The events of all other queues are summed. These sums never decrease: the events of a queue that were once included
- * stay included when the queue gets its own series.
+ * <p>The events of all other queues are summed. The sums never decrease: when a queue gets its own series, its earlier
+ * events stay in them.
  */
 final class ReportedQueues {
 
@@ -28,7 +28,7 @@ final class ReportedQueues {
     private final MessageEventCounts eventCounts;
     private final int max;
     private final Map<Long, QueueKey> withOwnSeries = new HashMap<>();
-    /** The events of each queue that are included in the sums, by queue id. */
+    /** The event counts already included in the sums, by queue ID. */
     private final Map<Long, long[]> countsInSums = new HashMap<>();
 
     private final long[] others = new long[Event.values().length];
@@ -63,7 +63,8 @@ final class ReportedQueues {
     }
 
     /**
-     * Forgets deleted queues. A queue may be newer than the count, so it takes two counts without it to consider it deleted.
+     * Forgets a queue once it is missing from two counts in a row. Missing from one, it may just be newer than the
+     * count.
      */
     private void forgetDeleted(Set<Long> existing) {
         Set<Long> unknown = new HashSet<>(eventCounts.queues());
@@ -99,8 +100,8 @@ final class ReportedQueues {
     }
 
     /**
-     * The sums of all queues without their own series, in the order of {@link Event}. Queues that no count has seen yet are
-     * left out, since they may still get their own series.
+     * The sums of all queues without their own series, in the order of {@link Event}. Queues that no count has seen yet
+     * are left out, since they may still get their own series.
      */
     long[] others() {
         for (long id : eventCounts.queues()) {

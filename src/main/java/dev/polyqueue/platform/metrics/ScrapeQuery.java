@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
-/** A query for which a scrape waits only briefly: the other metrics are needed most when the database does not respond. */
+/**
+ * Runs a database query for a scrape with a short timeout, because the other metrics matter most when the database is
+ * not responding.
+ */
 final class ScrapeQuery<T> {
 
     /** Prometheus gives a scrape ten seconds by default, and a scrape has two such queries. */
@@ -21,7 +24,7 @@ final class ScrapeQuery<T> {
         threads.setDaemon(true);
     }
 
-    /** Runs the query. Empty if it takes too long, or if the one of an earlier scrape is still running. */
+    /** Runs the query. Returns empty if it times out, or if an earlier scrape's query is still running. */
     synchronized Optional<T> get() {
         if (!latest.isDone()) {
             return Optional.empty();

@@ -24,7 +24,7 @@ record Binaries(Path home) {
     private static final int BUFFER_SIZE = 1 << 16;
     private static final boolean WINDOWS = osName().equals("windows");
 
-    /** Finds the programs unpacked beside the server's jar, where the container image has them. */
+    /** Finds programs that are already unpacked next to the server's jar, as in the container image. */
     static Optional<Binaries> besideJar() {
         return besideJar(name()).map(Binaries::new);
     }
@@ -35,14 +35,15 @@ record Binaries(Path home) {
                 .filter(Files::exists);
     }
 
-    /** The version, the system and the processor of the programs, as a file name. */
+    /** A file name made of the PostgreSQL version, the operating system and the CPU architecture. */
     static String name() {
         return "postgres-" + bundledVersion() + "-" + osName() + "-" + arch();
     }
 
     /**
-     * Unpacks the programs below the given directory unless an earlier start has done so. They never run from the cache,
-     * which may be deleted at any time, and which the user that root runs them as cannot enter.
+     * Unpacks the programs into the given directory unless they are already there. They never run from the cache,
+     * because it may be deleted at any time, and is inaccessible to the user that runs PostgreSQL when root starts the
+     * server.
      */
     static synchronized Binaries unpackedIn(Path directory, Supplier<Optional<UserCache>> cache) {
         Path home = directory.resolve(name());
@@ -66,7 +67,7 @@ record Binaries(Path home) {
         return home.resolve("bin").resolve(WINDOWS ? name + ".exe" : name).toString();
     }
 
-    /** The cache has the archive without its compression, which takes nearly all of the time. */
+    /** The cache holds the archive uncompressed, because decompression takes nearly all of the time. */
     private static boolean unpackFromCache(Optional<UserCache> cache, Path home) {
         Optional<Path> entry = cache.flatMap(present -> present.findOrCreate(name(), directory -> {
             try (InputStream archive = bundledArchive()) {

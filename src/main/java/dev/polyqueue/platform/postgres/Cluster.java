@@ -17,8 +17,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * The files of the bundled PostgreSQL: the directory {@code data}, and next to it the {@code password} of its only user and
- * the server's {@code log}. Each major version has its own directory, since a newer server cannot read an older one's files.
+ * The files of the bundled PostgreSQL: the directory {@code data}, and next to it the {@code password} of its only user
+ * and the server's {@code log}. Each major version has its own directory, since a newer server cannot read an older
+ * one's files.
  */
 record Cluster(Path home) {
 
@@ -30,8 +31,8 @@ record Cluster(Path home) {
             "--auth=scram-sha-256",
             // The password is random and long, so further hash iterations would only slow down connecting.
             "--set=scram_iterations=1",
-            "--set=wal_recycle=off", // keeps spare segments out of the template. ServerOptions turns it on again
-            "--wal-segsize=2", // MB. With the usual 16, the log alone would fill a small disk
+            "--set=wal_recycle=off", // keeps the template small; ServerOptions turns it back on
+            "--wal-segsize=2", // in MB; with the default of 16, the WAL alone would fill a small disk
             "--encoding=UTF8",
             "--locale=C",
             "--locale-provider=builtin",
@@ -79,7 +80,7 @@ record Cluster(Path home) {
         }
     }
 
-    /** Runs a statement while the server is stopped. It is not flushed to disk. */
+    /** Runs a statement in single-user mode, while the server is stopped. The result is not flushed to disk. */
     void execute(Programs programs, String statement) {
         programs.run(
                 "postgres",
@@ -89,13 +90,14 @@ record Cluster(Path home) {
                         "-D",
                         data().toString(),
                         "--exit_on_error=on",
-                        "--log_min_error_statement=panic", // the statement may have a password
+                        "--log_min_error_statement=panic", // the statement may contain a password
                         "postgres"),
                 statement);
     }
 
     /**
-     * Creates the files in a sibling directory and renames it, so that an interrupted first start leaves nothing incomplete.
+     * Creates the files in a sibling directory and renames it, so that an interrupted first start leaves nothing
+     * incomplete.
      */
     private static void create(Path home, Programs programs, ClusterTemplate template) throws IOException {
         Cluster incomplete = new Cluster(home.resolveSibling(home.getFileName() + ".new"));
@@ -108,7 +110,7 @@ record Cluster(Path home) {
         Files.move(incomplete.home, home);
     }
 
-    /** Returns false if there is no template, or if PostgreSQL cannot run on its copy. */
+    /** Copies the template. Returns false if there is none, or if PostgreSQL cannot run on the copy. */
     private boolean copy(ClusterTemplate template, Programs programs) throws IOException {
         clear();
         try {
@@ -134,7 +136,7 @@ record Cluster(Path home) {
         execute(programs, "CREATE DATABASE " + DATABASE);
     }
 
-    /** Leaves a private directory with only an empty password file. */
+    /** Recreates the directory, private and with only an empty password file. */
     private void clear() throws IOException {
         FileSystemUtils.deleteRecursively(home);
         Files.createDirectories(home);
@@ -148,7 +150,10 @@ record Cluster(Path home) {
         execute(programs, "ALTER ROLE " + USER + " PASSWORD '" + password + "'");
     }
 
-    /** Flushes all files at the end and, on Linux, with a single system call: one by one it takes seconds. */
+    /**
+     * The {@code initdb} options that flush all files. Linux can do that in one system call; file by file takes
+     * seconds.
+     */
     private static List<String> syncOptions(Path data) {
         Stream<String> method =
                 System.getProperty("os.name").equals("Linux") ? Stream.of("--sync-method=syncfs") : Stream.of();

@@ -11,10 +11,10 @@ import java.security.SecureRandom;
 import java.util.zip.CRC32C;
 
 /**
- * The two values that {@code initdb} makes unique: the system identifier, by which replicas and backup tools tell
- * clusters apart, and the nonce for the authentication of unknown users. PostgreSQL has no program that changes them.
- * The offsets are those of {@code ControlFileData} in pg_control.h and {@code XLogLongPageHeaderData} in
- * xlog_internal.h. PostgreSQL checks the result when it starts.
+ * Regenerates the two values that {@code initdb} makes unique: the system identifier, by which replicas and backup
+ * tools tell clusters apart, and the mock authentication nonce. PostgreSQL has no tool for that, so the files are
+ * patched. The offsets come from {@code ControlFileData} in pg_control.h and {@code XLogLongPageHeaderData} in
+ * xlog_internal.h. PostgreSQL checks the result at startup.
  */
 final class ClusterIdentity {
 
@@ -28,9 +28,9 @@ final class ClusterIdentity {
     private ClusterIdentity() {}
 
     /**
-     * Gives a cluster that is shut down new random values.
+     * Writes new random values into a stopped cluster.
      *
-     * @throws IOException also if its control file is damaged or has another layout
+     * @throws IOException if a file cannot be accessed, or the control file is damaged or has an unknown layout
      */
     static void renew(Path data) throws IOException {
         Path file = data.resolve("global/pg_control");

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * An archive of a new cluster with its schema, from which later clusters are copied instead of running {@code initdb}
- * and the migrations. It is in the user's cache or, in the container image, beside the jar. No Polyqueue has run on it,
- * so it holds no receipt secret or signing key, and its user has no password.
+ * An archive of a fresh cluster with its schema. Copying it replaces {@code initdb} and the migrations. It is kept in
+ * the user's cache or, in the container image, next to the jar. Polyqueue has never run on it, so it holds no receipt
+ * secret or signing key, and its user has no password.
  */
 final class ClusterTemplate {
 
@@ -31,7 +31,7 @@ final class ClusterTemplate {
     }
 
     /**
-     * Copies the template into a new cluster, which gets identifiers of its own but no password yet.
+     * Copies the template into a new cluster, which gets its own identifiers but no password yet.
      *
      * @return false if there is no template
      */
@@ -50,15 +50,15 @@ final class ClusterTemplate {
     }
 
     /**
-     * Makes the template from a cluster that {@code initdb} has just created, unless there is no cache or another
-     * process is making it. The cluster may then have the schema, and its user may have no password.
+     * Saves a cluster fresh from {@code initdb} as the template, unless there is no cache or another process is already
+     * doing so. As a side effect, the cluster may get the schema and lose its password.
      */
     void saveFrom(Cluster cluster, Programs programs) {
         cache.get()
                 .ifPresent(present -> present.findOrCreate(name, entry -> {
                     createSchema(cluster, programs);
                     cluster.execute(programs, "ALTER ROLE " + Cluster.USER + " PASSWORD NULL");
-                    Files.deleteIfExists(cluster.data().resolve("postmaster.opts")); // has this cluster's paths
+                    Files.deleteIfExists(cluster.data().resolve("postmaster.opts")); // contains this cluster's paths
                     try (OutputStream out =
                             new BufferedOutputStream(Files.newOutputStream(entry.resolve(fileName())), BUFFER_SIZE)) {
                         TarArchives.pack(cluster.data(), out);

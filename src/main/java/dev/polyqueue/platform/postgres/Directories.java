@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** File system operations of the launcher. */
+/** File system helpers for the bundled PostgreSQL. */
 final class Directories {
 
     private Directories() {}
@@ -19,7 +19,7 @@ final class Directories {
         setPermissions(directory, "rwxr-xr-x");
     }
 
-    /** Takes all permissions on a directory tree from everybody but its owner. */
+    /** Makes a directory tree accessible to its owner only. */
     static void makePrivate(Path top) throws IOException {
         for (Path path : list(top)) {
             setPermissions(path, Files.isDirectory(path) ? "rwx------" : "rw-------");

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Locks a data directory for this process. The operating system releases the lock when the process ends, so a crash leaves
- * nothing to clean up.
+ * Locks a data directory for this process. The operating system releases the lock when the process ends, so a crash
+ * leaves nothing to clean up.
  */
 record DirectoryLock(Path file, FileChannel channel) implements AutoCloseable {
 

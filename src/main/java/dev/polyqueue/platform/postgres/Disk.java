@@ -4,11 +4,11 @@ import java.io.File;
 import java.nio.file.Path;
 
 /**
- * The disk of the bundled PostgreSQL, and how it is divided. All sizes are in bytes.
+ * The disk of the bundled PostgreSQL and the limits derived from its size. All sizes are in bytes.
  *
  * @param data PostgreSQL's data directory
- * @param capacity what the database could take at its start: its own files and the free space
- * @param walSegmentSize the size of one file of the write-ahead log
+ * @param capacity the size of the database's files plus the free space, measured at startup
+ * @param walSegmentSize the size of one write-ahead log (WAL) file
  */
 public record Disk(Path data, long capacity, long walSegmentSize) {
 
@@ -28,14 +28,14 @@ public record Disk(Path data, long capacity, long walSegmentSize) {
     }
 
     /**
-     * The space that new messages must leave free, because PostgreSQL stops if it cannot write its log. Deleting a message
-     * can log each of its pages, and one step of a purge deletes up to a thousand messages of 1 MiB.
+     * The space that new messages must leave free, because PostgreSQL stops if it cannot write its WAL. Deleting a
+     * message can write each of its pages to the WAL, and one purge step deletes up to a thousand messages of 1 MiB.
      */
     public long reserve() {
         return Math.min(capacity / 2, 2048 * MIB);
     }
 
-    /** A soft limit: under load, the log grows into the reserve until a checkpoint catches up. */
+    /** A soft limit: under load, the WAL grows into the reserve until a checkpoint catches up. */
     long maxWalSize() {
         return Math.max(Math.min(capacity / 16, 4096 * MIB), 2 * walSegmentSize);
     }

@@ -26,14 +26,15 @@ public final class EmbeddedPostgres implements AutoCloseable {
     /**
      * Starts the server and returns once it accepts connections. Creates its data in the directory on the first start.
      *
-     * @param schema for a new database. It is only a head start: without a usable cache, the database is empty
+     * @param schema the tables of a new database. This is only an optimization: without a usable cache, the database
+     *     starts empty
      * @throws EmbeddedPostgresException if the server cannot be started, with a message for the user
      */
     public static EmbeddedPostgres start(Path directory, InitialSchema schema) {
         return start(directory, schema, UserCache::open);
     }
 
-    /** @param cache is only asked if something is missing */
+    /** @param cache opened only if the programs or the cluster are missing */
     static EmbeddedPostgres start(Path directory, InitialSchema schema, Supplier<Optional<UserCache>> cache) {
         Path home = directory.toAbsolutePath().normalize();
         DirectoryLock lock = DirectoryLock.acquire(home);
@@ -54,7 +55,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
     }
 
-    /** @param bin where to unpack the programs if there are none that can be used */
+    /** @param bin the directory to unpack the programs into, unless usable ones are installed */
     private static Programs programs(Path bin, LaunchMode mode, Supplier<Optional<UserCache>> cache) {
         Optional<Programs> installed = Binaries.besideJar()
                 .map(binaries -> new Programs(binaries, mode))

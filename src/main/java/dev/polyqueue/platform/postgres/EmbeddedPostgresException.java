@@ -22,7 +22,7 @@ public final class EmbeddedPostgresException extends RuntimeException {
         super(message, cause);
     }
 
-    /** @param problem what cannot be done; the reason follows after a colon */
+    /** @param problem the failed operation, such as {@code Cannot start PostgreSQL}; the reason is appended */
     static EmbeddedPostgresException of(String problem, IOException reason) {
         return new EmbeddedPostgresException(problem + ": " + reason(reason), reason);
     }
@@ -86,8 +86,8 @@ public final class EmbeddedPostgresException extends RuntimeException {
     }
 
     /**
-     * Whether the start failed because of what is left of a killed server: child processes that are still ending, or a
-     * process that the system still lists. The directory lock rules out a server that is in use.
+     * Whether startup failed because of the remains of a killed PostgreSQL: child processes that are still exiting, or
+     * a zombie process. The directory lock guarantees that it is not in use.
      */
     boolean predecessorRemains() {
         String message = String.valueOf(getMessage());

@@ -14,7 +14,7 @@ public interface InitialSchema {
         public void create(String jdbcUrl, String user, String password) {}
     };
 
-    /** A text that changes whenever the result of {@link #create} does. */
+    /** A fingerprint that changes whenever the result of {@link #create} does. */
     String source();
 
     /** Creates the tables in an empty database, and disconnects. */

@@ -13,16 +13,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to run PostgreSQL's programs: the commands that wrap them, and the user that owns the files.
+ * Describes how to run PostgreSQL's programs: the wrapper commands, and the user that owns the files.
  *
- * <p>PostgreSQL refuses to run as root, and only the kernel can stop it when this process is killed. On Linux, {@code
- * setpriv} (if installed) asks the kernel to send SIGINT (PostgreSQL's fast shutdown) when its parent ends. If this
- * process runs as root, PostgreSQL runs as the owner of the data or, if that is root too, in a user namespace; where
- * containers forbid user namespaces, it runs as an unprivileged user. {@code setsid} shields the server from Ctrl-C in
- * the terminal, which would stop it while requests are still running.
+ * <p>On Linux, {@code setpriv} (if installed) makes the kernel send SIGINT, PostgreSQL's fast shutdown, when this
+ * process dies. Nothing else can stop PostgreSQL after {@code kill -9}. {@code setsid} shields it from Ctrl-C in the
+ * terminal, which would stop it while requests are still running.
  *
- * @param prefix the wrapping commands with their options, such as {@code setsid setpriv --pdeathsig INT}
- * @param owner the user that must own the data, null for the user of this process
+ * <p>PostgreSQL refuses to run as root. If this process is root, PostgreSQL runs as the owner of the data. If that is
+ * root too, it runs in a user namespace or, where containers forbid those, as an unprivileged user.
+ *
+ * @param prefix the wrapper commands with their options, such as {@code setsid setpriv --pdeathsig INT}
+ * @param owner the user that must own the data; null for the user of this process
  */
 record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
 
@@ -33,9 +34,10 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
     /**
      * Chooses the mode for this system and these files.
      *
-     * @param directory the data directory. If root starts the server, PostgreSQL runs as the owner of this directory, so
-     *     that the owner can still use the data later
-     * @param data the data in the directory, which may not exist yet. Their owner is used if root owns the directory
+     * @param directory the data directory. If root starts the server, PostgreSQL runs as the owner of this directory,
+     *     so that the owner can still use the data later
+     * @param data the cluster's subdirectory, which may not exist yet. Its owner is used if root owns the data
+     *     directory
      */
     static LaunchMode choose(Path directory, Path data) {
         if (!System.getProperty("os.name").equals("Linux")) {
@@ -63,7 +65,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
         return owner == null ? System.getProperty("user.name") : owner.name();
     }
 
-    /** Gives files to the user that must own the data, if another user owns them. */
+    /** Transfers files to the user that must own the data, if another user owns them. */
     void changeOwner(Path files) {
         if (owner == null) {
             return;
@@ -197,7 +199,7 @@ record LaunchMode(List<String> prefix, @Nullable FileOwner owner) {
                 return;
             }
             try (Stream<Path> tree = Files.walk(top)) {
-                // children first: the top still has its old owner if this is interrupted, so the next start repeats it
+                // Children first: if this is interrupted, the top keeps its old owner, so the next start tries again
                 for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
                     Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
                     Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One process of the server, from its start to its end. */
+/** A single run of the PostgreSQL server process. */
 final class PostgresProcess {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresProcess.class);
@@ -51,8 +51,8 @@ final class PostgresProcess {
         long lastLogged = started;
         while (!ready()) {
             if (process.waitFor(5, TimeUnit.MILLISECONDS)) {
-                throw new EmbeddedPostgresException("PostgreSQL exited during startup (exit code " + process.exitValue() + "): "
-                        + lastError() + " (see " + cluster.log() + ")");
+                throw new EmbeddedPostgresException("PostgreSQL exited during startup (exit code " + process.exitValue()
+                        + "): " + lastError() + " (see " + cluster.log() + ")");
             }
             if (System.nanoTime() - lastLogged > 5_000_000_000L) {
                 lastLogged = System.nanoTime();
@@ -78,10 +78,10 @@ final class PostgresProcess {
     }
 
     /**
-     * Lets the server start although the process id in a leftover {@code postmaster.pid} is in use again. PostgreSQL
-     * refuses to start while any process has that id. In a container, where process ids start over, it may even be a
-     * thread of this JVM. PostgreSQL ignores the process id of its grandparent, so the old id is passed as that of the
-     * grandparent. Its other checks still detect a server that uses the data.
+     * Returns the environment that lets PostgreSQL start when the PID in a leftover {@code postmaster.pid} has been
+     * reused. That is common in containers, where PIDs start over, and PostgreSQL refuses to start while any process
+     * has that PID. It makes an exception for its grandparent, so the stale PID is passed as the grandparent's. Its
+     * other checks still detect a server that is using the data.
      */
     private static Map<String, String> ignoreStalePid(Cluster cluster) {
         return PidFile.read(cluster.data())
@@ -167,7 +167,7 @@ final class PostgresProcess {
             }
         }
 
-        /** The server's process if it is alive and runs PostgreSQL: another program may have got the same process id. */
+        /** The server's process, if it is alive and really is PostgreSQL; another program may have reused the PID. */
         Optional<ProcessHandle> server() {
             return ProcessHandle.of(pid).filter(PidFile::isPostgres);
         }

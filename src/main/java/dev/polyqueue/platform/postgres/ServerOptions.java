@@ -36,7 +36,7 @@ final class ServerOptions {
                 "fsync=on",
                 "synchronous_commit=on",
                 "full_page_writes=on",
-                // rare checkpoints and recycled WAL segments keep full-page images rare
+                // infrequent checkpoints write fewer full-page images, and recycling saves creating WAL segments
                 "wal_recycle=on",
                 "wal_buffers=16MB",
                 "min_wal_size=" + (disk.minWalSize() >> 20) + "MB",

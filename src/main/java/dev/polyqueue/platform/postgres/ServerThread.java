@@ -38,7 +38,7 @@ final class ServerThread extends Thread {
         super("postgres");
         this.programs = programs;
         this.cluster = cluster;
-        setDaemon(true); // must not keep the JVM alive, but runs on during its shutdown
+        setDaemon(true); // must not keep the JVM alive, but keeps running during shutdown
     }
 
     /** Starts the thread and returns once the server accepts connections. */

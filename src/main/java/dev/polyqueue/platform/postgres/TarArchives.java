@@ -12,7 +12,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** The archives of the bundled programs and of the cluster template. */
+/** Packs and unpacks the tar archives of the bundled programs and the cluster template. */
 final class TarArchives {
 
     private static final int EXECUTABLE = 0111;
@@ -22,7 +22,7 @@ final class TarArchives {
     /**
      * Unpacks directories, files and symbolic links into an empty directory.
      *
-     * @throws IOException also for any other kind of entry, and for a name or link that leads out of the directory
+     * @throws IOException on an I/O error, any other kind of entry, or a name or link that points outside the directory
      */
     static void unpack(InputStream archive, Path directory) throws IOException {
         Path target = directory.toRealPath();
@@ -37,8 +37,7 @@ final class TarArchives {
             } else if (isRegularFile(entry)) {
                 createParent(path);
                 Files.copy(tar, path);
-                // set explicitly: under a strict umask, the user that root starts the server as could not read the
-                // files
+                // Set explicitly: under a strict umask, PostgreSQL could not read the files if it runs as another user
                 Directories.setPermissions(path, (entry.getMode() & EXECUTABLE) != 0 ? "rwxr-xr-x" : "rw-r--r--");
             } else {
                 throw new IOException("unexpected kind of tar entry for " + entry.getName());
@@ -66,7 +65,7 @@ final class TarArchives {
         tar.finish();
     }
 
-    /** Comes last, so that no file is written through a link. */
+    /** Links are created last, so that no file is written through a link. */
     private static void createLinks(Map<Path, Path> links, Path target) throws IOException {
         for (Path link : links.keySet()) {
             createParent(link); // before any link exists, for the same reason
@@ -92,7 +91,7 @@ final class TarArchives {
 
     private static Path inside(Path target, Path path) throws IOException {
         if (!path.startsWith(target)) {
-            throw new IOException("the archive leads out of the target directory, to " + path);
+            throw new IOException("the archive points outside the target directory, to " + path);
         }
         return path;
     }

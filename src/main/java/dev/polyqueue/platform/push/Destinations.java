@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The hosts that messages may be posted to. A host is judged by its address unless the settings contain its name.
+ * The allow-list of hosts that messages may be posted to. A host is matched by name first, then by address.
  *
- * @param privateNetworks whether this machine and private networks are allowed without being in the settings
+ * @param privateNetworks whether this machine and private networks are allowed without being listed
  */
 record Destinations(List<String> names, List<Network> networks, boolean privateNetworks) {
 
@@ -42,22 +42,22 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
     /**
      * Whether messages may be posted to a host.
      *
-     * @param host name or address in the endpoint
-     * @param address the address that the host has at present
+     * @param the endpoint's host name or address
+     * @param address the address that the host currently resolves to
      */
-    boolean allow(String host, InetAddress address) {
-        return allowByName(host)
+    boolean allows(String host, InetAddress address) {
+        return allowsByName(host)
                 || privateNetworks && (address.isLoopbackAddress() || isPrivate(address))
                 || networks.stream().anyMatch(network -> network.contains(address));
     }
 
-    /** Whether a host is allowed whatever its address. */
-    boolean allowByName(String host) {
+    /** Whether a host is allowed regardless of its address. */
+    boolean allowsByName(String host) {
         return names.contains(ANY_HOST) || matchesName(host.toLowerCase(Locale.ROOT));
     }
 
-    /** Whether hosts can be allowed because of their addresses. */
-    boolean includeAddresses() {
+    /** Whether any host can be allowed by its address rather than its name. */
+    boolean allowsAnyByAddress() {
         return privateNetworks || !networks.isEmpty();
     }
 
@@ -76,19 +76,19 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
     /**
      * An IP network: all addresses with a common prefix.
      *
-     * @param bits length of the prefix
+     * @param bits the prefix length
      */
     record Network(InetAddress address, int bits) {
 
         private static final Pattern ADDRESS =
                 Pattern.compile("([0-9]+(\\.[0-9]+){3}|\\[?[0-9a-f.]*:[0-9a-f:.]*\\]?)(/[0-9]{1,3})?");
 
-        /** Whether a text has the form of an address or network, not of a name. */
+        /** Whether a text looks like an address or network rather than a host name. */
         static boolean isAddress(String text) {
             return ADDRESS.matcher(text).matches();
         }
 
-        /** @throws InvalidSettingException if the text has the form of a network but is not valid */
+        /** @throws InvalidSettingException if the address or the prefix length is invalid */
         static Network parse(String text) {
             int slash = text.indexOf('/');
             try {
@@ -101,7 +101,8 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
             } catch (UnknownHostException notAnAddress) {
                 // reported below
             }
-            throw new InvalidSettingException("polyqueue.push.hosts contains an invalid address or network: \"" + text + "\"");
+            throw new InvalidSettingException(
+                    "polyqueue.push.hosts contains an invalid address or network: \"" + text + "\"");
         }
 
         boolean contains(InetAddress other) {

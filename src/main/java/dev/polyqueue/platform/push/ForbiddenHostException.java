@@ -2,7 +2,7 @@ package dev.polyqueue.platform.push;
 
 import java.net.UnknownHostException;
 
-/** Thrown instead of resolving a host that messages may not be posted to. */
+/** Thrown when resolving a host that is not on the allow-list. */
 final class ForbiddenHostException extends UnknownHostException {
 
     ForbiddenHostException(String host) {

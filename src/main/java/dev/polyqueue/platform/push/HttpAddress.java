@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of an HTTP endpoint. The host may contain underscores, as the service names of Docker Compose do;
- * {@link URI} finds neither host nor port in such an address.
+ * The address of an HTTP endpoint. The host may contain underscores, as Docker Compose service names do; {@link URI}
+ * finds neither host nor port in such an address.
  *
  * @param port 1 to 65535, or -1 if the address has none
  */
@@ -20,8 +20,8 @@ public record HttpAddress(URI url, String host, int port) {
     private static final Pattern PASSWORD = Pattern.compile("^(?i)(https?://[^:/?#]*:)[^/?#]*@");
 
     /**
-     * Parses an address; empty if messages cannot be posted to it. With TLS the host cannot contain underscores, since
-     * no certificate is issued for such a name.
+     * Parses an address; empty if messages cannot be posted to it. An HTTPS host must not contain underscores, since no
+     * certificate is issued for such a name.
      */
     public static Optional<HttpAddress> of(String address) {
         try {
@@ -55,17 +55,17 @@ public record HttpAddress(URI url, String host, int port) {
         return url.getRawAuthority().substring(url.getRawAuthority().indexOf('@') + 1);
     }
 
-    /** Any endpoint's address as it may be logged or shown: with {@code ****} in place of a password. */
+    /** Replaces the password in an endpoint's address with {@code ****}, so that the address can be logged or shown. */
     public static String withoutPassword(String address) {
         return PASSWORD.matcher(address).replaceFirst("$1****@");
     }
 
-    /** Whether it has {@code user:password@} before the host. */
+    /** Whether the address has {@code user:password@} before the host. */
     public boolean hasUserInfo() {
         return url.getRawAuthority().contains("@");
     }
 
-    /** The {@code Authorization} header for its user and password; empty if it has none. */
+    /** The {@code Authorization} header for the address's user and password; empty if there are none. */
     Optional<String> basicAuthorization() {
         if (!hasUserInfo()) {
             return Optional.empty();
@@ -75,7 +75,9 @@ public record HttpAddress(URI url, String host, int port) {
         return Optional.of("Basic " + Base64.getEncoder().encodeToString(credentials));
     }
 
-    /** The address to request: with the given path if it has none, and with non-ASCII characters percent-encoded. */
+    /**
+     * Returns the address to request: adds the given path if there is none, and percent-encodes non-ASCII characters.
+     */
     public HttpAddress withDefaultPath(String path) {
         String missing = url.getRawPath().isEmpty() ? path : "";
         URI whole = URI.create(url.getScheme() + "://" + url.getRawAuthority() + missing + target());

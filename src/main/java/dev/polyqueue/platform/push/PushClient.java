@@ -41,8 +41,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
- * Posts messages to HTTP endpoints without holding a thread while the receiver answers. Redirects are not followed and
- * count as failures. The body of a response is discarded.
+ * Posts messages to HTTP endpoints without blocking a thread while waiting for the response. Redirects are not followed
+ * and count as failures. Response bodies are discarded.
  */
 @Component
 public class PushClient implements AutoCloseable {
@@ -66,7 +66,7 @@ public class PushClient implements AutoCloseable {
         Timeout longest = Timeout.ofSeconds(PushSettings.MAX_TIMEOUT_SECONDS); // each push has its own deadline too
         this.connections = PoolingAsyncClientConnectionManagerBuilder.create()
                 .setDnsResolver(policy)
-                // a request that had to wait for a connection would resolve its host on the I/O thread
+                // Generous, because a request that has to wait for a connection resolves its host on the I/O thread
                 .setMaxConnTotal(settings.inFlight() * 2)
                 .setMaxConnPerRoute(settings.inFlight() * 2)
                 .setDefaultConnectionConfig(
@@ -99,11 +99,11 @@ public class PushClient implements AutoCloseable {
     }
 
     /**
-     * Posts a message. Completes within the timeout, and never exceptionally.
+     * Posts a message. The future completes within the timeout, and never exceptionally.
      *
-     * @param host that of the request
-     * @param defaultTimeout how long the receiver has to answer, unless the settings say otherwise
-     * @param request creates the request, and may block
+     * @param host the request's host
+     * @param defaultTimeout how long to wait for the response, unless {@code polyqueue.push.timeout} is set
+     * @param request creates the request; may block
      */
     public CompletableFuture<PushResult> post(String host, Duration defaultTimeout, Supplier<PushRequest> request) {
         Duration timeout = Objects.requireNonNullElse(settings.timeout(), defaultTimeout);
@@ -112,13 +112,13 @@ public class PushClient implements AutoCloseable {
         if (suspended) {
             abort(answered);
         }
-        // A task that is still queued after the timeout must not keep the message, whose memory is then released.
+        // Cleared on completion, so that a task still queued after the timeout does not keep the message in memory.
         AtomicReference<@Nullable Supplier<PushRequest>> pending = new AtomicReference<>(request);
         var unused = answered.whenComplete((status, failure) -> {
             pending.set(null);
             unanswered.remove(answered);
         });
-        // The client resolves the host only for new connections, but each push is checked.
+        // Checks the host for every push, because the HTTP client resolves it only for new connections.
         var unusedSend = policy.lookUp(host)
                 .thenAcceptAsync(
                         refusal -> {
@@ -140,7 +140,7 @@ public class PushClient implements AutoCloseable {
                 .exceptionally(failure -> PushResult.unanswered(failure, timeout));
     }
 
-    /** Aborts the pushes in progress, and lets all others fail without a request until {@link #resume}. */
+    /** Aborts the pushes in progress. Until {@link #resume}, new pushes fail without sending a request. */
     public void suspend() {
         suspended = true;
         unanswered.forEach(PushClient::abort);
@@ -195,7 +195,7 @@ public class PushClient implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.close(CloseMode.IMMEDIATE); // unanswered pushes are retried after their leases
+        connections.close(CloseMode.IMMEDIATE); // unanswered pushes are retried when their leases expire
         client.close(CloseMode.GRACEFUL);
     }
 }

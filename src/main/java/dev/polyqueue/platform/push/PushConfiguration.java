@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
-/** The beans for pushes that component scanning does not find. */
+/** Defines the push beans that component scanning cannot create. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(PushSettings.class)
 class PushConfiguration {
@@ -39,7 +39,7 @@ class PushConfiguration {
                 .maxPoolSize(THREADS)
                 .allowCoreThreadTimeOut(true)
                 .queueCapacity(Math.max(MAX_WAITING_TASKS, settings.inFlight()))
-                .acceptTasksAfterContextClose(true) // pushes go on until the engine has stopped
+                .acceptTasksAfterContextClose(true) // pushes continue until the engine has stopped
                 .build();
         executor.setDaemon(true);
         return executor;

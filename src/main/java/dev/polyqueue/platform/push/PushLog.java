@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs when pushes to a subscription begin to fail and when they succeed again, each at most once a minute per
- * subscription. Also logs dropped messages, in one line a minute for all subscriptions.
+ * subscription. Also logs dropped messages, in one line per minute for all subscriptions.
  */
 public final class PushLog {
 
@@ -27,7 +27,7 @@ public final class PushLog {
     private static final int MAX_ENTRIES = 10_000;
 
     private final LongSupplier nanoTime;
-    private final Executor aMinuteLater;
+    private final Executor delayedExecutor;
     private final Map<Long, State> bySubscription = new ConcurrentHashMap<>();
     private @Nullable Push latestDropped;
     private String latestDroppedId = "";
@@ -49,14 +49,14 @@ public final class PushLog {
 
     /**
      * @param nanoTime like {@link System#nanoTime}
-     * @param aMinuteLater runs tasks with a delay of one minute
+     * @param delayedExecutor runs tasks with a delay of one minute
      */
-    PushLog(LongSupplier nanoTime, Executor aMinuteLater) {
+    PushLog(LongSupplier nanoTime, Executor delayedExecutor) {
         this.nanoTime = nanoTime;
-        this.aMinuteLater = aMinuteLater;
+        this.delayedExecutor = delayedExecutor;
     }
 
-    /** @param reason end of the log message */
+    /** @param reason the cause of the failure, appended to the log message */
     public synchronized void failed(Push push, String reason) {
         long now = nanoTime.getAsLong();
         State state = state(push.subscription().id(), now);
@@ -78,7 +78,7 @@ public final class PushLog {
         }
     }
 
-    /** Why the latest push to a subscription from this server failed; empty if it did not. */
+    /** The failure of this server's latest push to a subscription; empty if that push did not fail. */
     public synchronized Optional<Failure> latestFailure(Subscription subscription) {
         State state = bySubscription.get(subscription.id());
         return state == null || !state.failing
@@ -104,7 +104,7 @@ public final class PushLog {
         state.reported = false;
     }
 
-    /** Counts a message that was dropped after its last attempt, and that its API calls by the given id. */
+    /** Counts a message that was dropped after its last attempt. The ID is the one that the message's API shows. */
     public synchronized void dropped(Push push, String messageId) {
         dropped++;
         latestDropped = push;
@@ -126,7 +126,7 @@ public final class PushLog {
                     latest.topic().key().name(),
                     latest.subscription().name());
             dropped = 0;
-            aMinuteLater.execute(this::reportDropped);
+            delayedExecutor.execute(this::reportDropped);
         }
     }
 

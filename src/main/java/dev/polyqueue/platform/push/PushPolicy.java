@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps pushes from reaching hosts that are not allowed. As the HTTP client's resolver it checks the very addresses that
- * connections are made to, so a name that changes its address (DNS rebinding) gains nothing.
+ * Enforces the allow-list of push hosts. As the HTTP client's DNS resolver, it checks the exact addresses that are
+ * connected to, which defeats DNS rebinding.
  */
 public final class PushPolicy implements DnsResolver {
 
@@ -35,7 +35,7 @@ public final class PushPolicy implements DnsResolver {
 
     /**
      * @param executor resolves the hosts of pushes and of new subscriptions
-     * @param timeout how long a subscriber waits for that
+     * @param timeout how long a subscribe request waits for the lookup
      */
     PushPolicy(Destinations destinations, DnsResolver dns, Executor executor, Duration timeout) {
         this.destinations = destinations;
@@ -47,12 +47,12 @@ public final class PushPolicy implements DnsResolver {
     /** @throws ForbiddenHostException if messages may not be posted to one of the host's addresses */
     @Override
     public InetAddress[] resolve(String host) throws UnknownHostException {
-        if (!destinations.allowByName(host) && !destinations.includeAddresses()) {
-            throw new ForbiddenHostException(host); // without a query, which could itself carry data out
+        if (!destinations.allowsByName(host) && !destinations.allowsAnyByAddress()) {
+            throw new ForbiddenHostException(host); // no DNS query, which could itself leak data
         }
         InetAddress[] addresses = dns.resolve(host);
         for (InetAddress address : addresses) {
-            if (!destinations.allow(host, address)) {
+            if (!destinations.allows(host, address)) {
                 throw new ForbiddenHostException(host + " (" + address.getHostAddress() + ")");
             }
         }
@@ -65,14 +65,14 @@ public final class PushPolicy implements DnsResolver {
     }
 
     /**
-     * Checks the endpoint of a subscription on a secured server. Others accept any, as the real services do.
+     * Checks a subscription's endpoint on a secured server. An open server accepts any, as the real services do.
      *
-     * @param refusal makes the API's error from a text for people; it is thrown for an HTTP endpoint whose host is
-     *     not on the allow-list
+     * @param refusal creates the API's error from a message; it is thrown for an HTTP endpoint whose host is not on the
+     *     allow-list
      */
     public void checkEndpoint(Subscription.Endpoint endpoint, Function<String, RuntimeException> refusal) {
         String host = hostOf(endpoint);
-        if (host != null && !destinations.privateNetworks() && !destinations.allowByName(host)) {
+        if (host != null && !destinations.privateNetworks() && !destinations.allowsByName(host)) {
             boolean allowed = lookUp(host)
                     .thenApply(Objects::isNull)
                     .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
@@ -101,8 +101,8 @@ public final class PushPolicy implements DnsResolver {
     }
 
     /**
-     * Completes with the reason why a host cannot be posted to at present, or with null. Callers share a lookup that is in
-     * progress, so a host whose lookups hang occupies only one thread.
+     * Resolves and checks a host. Completes with null if it is allowed, and otherwise with the reason. Callers share a
+     * lookup that is in progress, so a host whose lookups hang occupies only one thread.
      */
     CompletableFuture<@Nullable Exception> lookUp(String host) {
         CompletableFuture<@Nullable Exception> failure = new CompletableFuture<>();

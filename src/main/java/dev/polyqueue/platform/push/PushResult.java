@@ -9,10 +9,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of posting a message.
+ * The result of posting a message.
  *
- * @param status of the response; 0 if there was none
- * @param failure why the endpoint did not accept the message, for people; null if it answered 2xx
+ * @param status the HTTP status; 0 if there was no response
+ * @param failure a readable reason why the endpoint did not accept the message; null for a 2xx status
  */
 public record PushResult(int status, @Nullable String failure) {
 

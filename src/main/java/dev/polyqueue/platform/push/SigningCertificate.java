@@ -3,7 +3,7 @@ package dev.polyqueue.platform.push;
 /**
  * The certificate with which receivers verify pushed messages.
  *
- * @param pem in PEM format
+ * @param pem the certificate in PEM format
  */
 public record SigningCertificate(String pem) {
 

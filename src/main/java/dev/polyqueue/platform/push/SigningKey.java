@@ -23,12 +23,12 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Signs pushed messages with a key that all nodes of a cluster share and keep across restarts. */
+/** Signs pushed messages with a key that is shared by all servers on a database and survives restarts. */
 public final class SigningKey {
 
-    private static final int KEY_BITS = 2_048; // as in SNS; MNS has 512
+    private static final int KEY_BITS = 2_048; // as in SNS; MNS uses 512
 
-    /** Contains the length, so that a shorter key that an earlier version has stored is not found. */
+    /** The name includes the key size, so that a shorter key stored by an earlier version is not used. */
     private static final String SECRET = "push-key-" + KEY_BITS;
 
     private static final String ALIAS = "push";
@@ -46,7 +46,7 @@ public final class SigningKey {
                 + PEM_ENCODER.encodeToString(certificate.getEncoded()) + "\n-----END CERTIFICATE-----\n");
     }
 
-    /** Reads the key of the cluster from the database, or generates it if there is none. Blocks. */
+    /** Reads the shared key from the database, or generates it if there is none. Blocks. */
     static SigningKey of(ClusterSecretService secrets) {
         byte[] stored = secrets.getOrCreate(SECRET, SigningKey::generate);
         try {
@@ -63,7 +63,7 @@ public final class SigningKey {
     }
 
     /**
-     * Signs a text in UTF-8; returns Base64.
+     * Signs a text's UTF-8 bytes and returns the signature in Base64.
      *
      * @param algorithm {@code SHA1withRSA} or {@code SHA256withRSA}
      */

@@ -21,8 +21,8 @@ public class SigningKeyService {
     }
 
     /**
-     * Reads or generates the key in the background, because generating it takes seconds, which neither the start nor
-     * the first publish should wait for. The thread is in no pool, so a shutdown does not wait for it either.
+     * Reads or generates the key in the background. Generating it takes seconds, which should delay neither startup nor
+     * the first publish. The thread is not pooled, so shutdown does not wait for it either.
      */
     @EventListener(ApplicationReadyEvent.class)
     void prepareInBackground() {
@@ -39,7 +39,7 @@ public class SigningKeyService {
         }
     }
 
-    /** Blocks if the key is not ready yet, which is the case in the first seconds after the start. */
+    /** Returns the key. May block during the first seconds after startup, until the key is ready. */
     public SigningKey key() {
         return key.obtain();
     }

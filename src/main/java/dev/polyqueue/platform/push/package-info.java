@@ -1,4 +1,4 @@
-/** What the topics of all APIs need to post to HTTP endpoints: the client, the allow-list, a log and a signing key. */
+/** HTTP push support for the topics of all APIs: the client, the allow-list, a failure log and the signing key. */
 @NullMarked
 package dev.polyqueue.platform.push;
 

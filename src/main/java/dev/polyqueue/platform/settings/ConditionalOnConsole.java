@@ -16,7 +16,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(ConditionalOnConsole.NotOff.class)
 public @interface ConditionalOnConsole {
 
-    /** Reads the setting as its record does. */
+    /** Binds the setting through {@link ConsoleSettings}, so that both accept the same spellings. */
     final class NotOff implements Condition {
 
         @Override

@@ -6,13 +6,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The setting {@code polyqueue.console}.
  *
- * @param console whether there is a web console, {@code on}, {@code off} or {@code read-only}. If a keys file, a key or OpenID
- *     Connect is configured, it asks for a login. {@code read-only} also applies to the test tools
+ * @param console the mode of the web console: {@code on}, {@code off} or {@code read-only}. If a keys file, a key or
+ *     OpenID Connect is configured, the console requires a login. {@code read-only} also applies to the test tools
  */
 @ConfigurationProperties("polyqueue")
 public record ConsoleSettings(@DefaultValue("on") Mode console) {
 
-    /** Where the console's pages are. */
+    /** The console's base path. */
     public static final String PAGE = "/console/";
 
     /** Whether there is a console, and what it may do. */
@@ -26,7 +26,7 @@ public record ConsoleSettings(@DefaultValue("on") Mode console) {
         return console != Mode.OFF;
     }
 
-    /** Whether nobody may change anything with it, not even operators. */
+    /** Whether the console refuses all changes, even by operators. */
     public boolean isReadOnly() {
         return console == Mode.READ_ONLY;
     }

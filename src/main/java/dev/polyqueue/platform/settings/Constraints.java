@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Checks settings against the constraints of their records, and that durations have a unit. Settings that are not set are
- * not checked: creating a validator takes a noticeable part of startup, and most users set nothing that has a constraint.
+ * Validates settings against their Bean Validation constraints, and checks that durations have a unit. Unset settings
+ * are skipped, because creating a validator noticeably slows startup and most users set nothing that has a constraint.
  */
 final class Constraints {
 

@@ -10,14 +10,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of files that were read, to notice new ones. Compares their attributes, because notifications of the operating
- * system do not reach containers through every kind of mount.
+ * Detects changes to files by polling their attributes. File system notifications do not reach containers through every
+ * kind of mount.
  */
 public final class FileVersions {
 
     /**
-     * @param id differs if the file was replaced by another one; null if the file system has none
-     * @param bytes -1 if there is no such file
+     * @param id the file key, which changes when the file is replaced; null if the file system has none
+     * @param bytes the file size, or -1 if the file does not exist
      */
     private record Version(@Nullable Object id, @Nullable FileTime modified, long bytes) {
 
@@ -34,17 +34,20 @@ public final class FileVersions {
     private final Map<Path, Version> read = new HashMap<>();
     private Map<Path, Version> seen = Map.of();
 
-    /** Remembers a file's version. To be called before the file is read. */
+    /** Records a file's version. Call this before reading the file. */
     public void add(Path path) {
         read.put(path, Version.of(path));
     }
 
-    /** Whether files have changed since they were read, but not since the last call: they may still be being written. */
+    /**
+     * Whether files have changed since they were read, and have been stable since the previous call. Waiting one call
+     * avoids reading a half-written file.
+     */
     public boolean haveChanged() {
         Map<Path, Version> now = new HashMap<>();
         read.keySet().forEach(path -> now.put(path, Version.of(path)));
-        boolean complete = now.equals(seen);
+        boolean stable = now.equals(seen);
         seen = now;
-        return complete && !now.equals(read);
+        return stable && !now.equals(read);
     }
 }

@@ -12,10 +12,10 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 public final class ForeignVariables {
 
     private static final Set<String> NAMES = Set.of(
-            // LocalStack's users set these. Spring Boot would log every decision about a bean
+            // Common among LocalStack users, but they would turn on Spring Boot's debug logging
             "DEBUG",
             "TRACE",
-            // The clients for tests read these. They often share a shell or a CI job with the server
+            // Settings of the test clients, which often share a shell or a CI job with the server
             "POLYQUEUE_URL",
             "POLYQUEUE_JAR",
             "POLYQUEUE_IMAGE",
@@ -23,7 +23,7 @@ public final class ForeignVariables {
             "POLYQUEUE_TIMEOUT",
             "POLYQUEUE_RESET_TIMEOUT");
 
-    /** What Kubernetes and Docker's links set for a service whose name begins with polyqueue. */
+    /** Matches the variables that Kubernetes and Docker links set for a service whose name begins with polyqueue. */
     private static final Pattern SERVICE_LINK = Pattern.compile(
             "POLYQUEUE_((.+_)?(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP))(_.+)?|(\\d+_)?(NAME|ENV_.+))");
 
@@ -31,7 +31,7 @@ public final class ForeignVariables {
 
     private ForeignVariables() {}
 
-    /** To be called before logging is set up. */
+    /** Removes these variables from the Spring environment. Call this before logging is set up. */
     public static void hide(ConfigurableEnvironment environment) {
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
         if (environment.getPropertySources().get(name) instanceof SystemEnvironmentPropertySource all) {

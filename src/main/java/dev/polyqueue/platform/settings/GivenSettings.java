@@ -25,7 +25,10 @@ final class GivenSettings {
 
     private static final Set<String> SWITCHES = Set.of("debug", "trace");
 
-    /** Spares most variables the comparisons. A misspelled prefix still has one of its halves. */
+    /**
+     * A cheap filter that spares most variables the spelling comparison. A misspelled POLYQUEUE still has one half
+     * right.
+     */
     private static final Pattern RESEMBLES_OURS = Pattern.compile("^POL|QU", Pattern.CASE_INSENSITIVE);
 
     private final Supplier<List<KnownSetting>> known;
@@ -51,9 +54,9 @@ final class GivenSettings {
     }
 
     /**
-     * Checks environment variables. Other programs may have some that begin like settings, so only near misses are refused.
+     * Checks environment variables. Other programs may use the same prefix, so only near misses are refused.
      *
-     * @return a warning for each other unknown variable that begins like a setting
+     * @return a warning for each remaining unknown variable with the prefix
      * @throws InvalidSettingException for the first near miss
      */
     List<String> checkVariables(Set<String> names) {
@@ -66,7 +69,7 @@ final class GivenSettings {
                 refuseNearMiss(name);
                 if (isOurs(name, '_')) {
                     warnings.add("Ignoring the environment variable " + name
-                            + ", which is no setting. --help lists all settings.");
+                            + ", which is not a setting. --help lists all settings.");
                 }
             }
         }
@@ -85,11 +88,11 @@ final class GivenSettings {
     }
 
     /**
-     * Checks a setting, unless it belongs to Spring Boot or another program.
+     * Checks that a setting exists, unless it belongs to Spring Boot or another program.
      *
-     * @param origin where it was set, for the message; only called for an error, because finding out is slow
-     * @param prefix what precedes the name where it was set, such as {@code --}
-     * @throws InvalidSettingException if it does not exist
+     * @param origin where it was set, for the error message; lazy because the lookup is slow
+     * @param prefix the text before the name at its origin, such as {@code --}
+     * @throws InvalidSettingException if the setting does not exist
      */
     void refuseUnknown(String name, Supplier<String> origin, String prefix) {
         if (isOurs(name)) {

@@ -12,8 +12,8 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Thrown if a setting is unknown or its value is invalid. The message is written for the person who set it: it names the
- * setting and says what it must be.
+ * Thrown if a setting is unknown or its value is invalid. The message is written for the person who set it: it names
+ * the setting and says what it must be.
  */
 public final class InvalidSettingException extends IllegalArgumentException {
 
@@ -45,7 +45,7 @@ public final class InvalidSettingException extends IllegalArgumentException {
                 + property.getOrigin() + ").";
     }
 
-    /** The message with a full stop at its end, unless it ends with a question. */
+    /** The message, ending in a full stop or a question mark. */
     public String sentence() {
         return sentence(String.valueOf(getMessage()));
     }
@@ -54,7 +54,7 @@ public final class InvalidSettingException extends IllegalArgumentException {
         return message.endsWith(".") || message.endsWith("?") ? message : message + ".";
     }
 
-    /** The message of a record's own check, or null. Its cause, such as a missing file, is only for debugging. */
+    /** The message thrown by a settings record's own validation, or null. Its cause is only for debugging. */
     private static @Nullable String ownMessage(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof InvalidSettingException) {

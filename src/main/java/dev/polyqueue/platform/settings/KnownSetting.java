@@ -112,7 +112,7 @@ record KnownSetting(String key, RecordComponent component, Parameter parameter) 
         return variables().anyMatch(own -> upper.matches(pattern(own)));
     }
 
-    /** The environment variables that set it: one with underscores for hyphens, and one without, as in Spring Boot. */
+    /** The setting's two environment variable names: with hyphens turned into underscores, and with hyphens removed. */
     Stream<String> variables() {
         return Stream.of("_", "")
                 .map(hyphen -> key.replace("-", hyphen)

@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
-/** Decides whether an unknown environment variable is a failed attempt at a setting. All names are in upper case. */
+/** Decides whether an unknown environment variable is a misspelled setting. All names are in upper case. */
 final class NearMisses {
 
     private static final String PREFIX = "POLYQUEUE";
 
-    /** What restricts access. A server that ignored it would be open, although its operator believes it is not. */
+    /**
+     * Matches names that look like access restrictions. Ignoring one would leave the server open while its operator
+     * believes it is protected.
+     */
     private static final Pattern SECURITY = Pattern.compile(PREFIX + "_(((SQS|OCI|MNS)_)?KEY.*"
             + "|(TLS|SSL|OIDC|OAUTH2?|AUTH|AUTHENTICATION|LOGINS?|USERS|CONSOLE_PASSWORD|CONSOLE_USER)(_.*)?)");
 
@@ -19,12 +22,12 @@ final class NearMisses {
 
     private NearMisses() {}
 
-    /** Whether the variable is about access, however far it is from any setting. */
+    /** Whether the variable looks like an access restriction, even if it resembles no setting. */
     static boolean isAboutSecurity(String variable) {
         return SECURITY.matcher(withoutSwitches(variable)).matches();
     }
 
-    /** @param setting the variable of a setting */
+    /** @param setting the environment variable name of an existing setting */
     static boolean isNear(String variable, String setting) {
         String given = variable.replace("_", "");
         String meant = setting.replace("_", "").substring(PREFIX.length());
@@ -40,7 +43,7 @@ final class NearMisses {
         return SWITCH.matcher(variable).replaceAll("");
     }
 
-    /** One mistake for every five letters, but at least one, or two letters that are swapped. */
+    /** Allows one edit per five letters (at least one), or two swapped letters. */
     private static boolean isMisspelled(String given, String meant) {
         int distance = distance(given, meant);
         return distance <= Math.max(1, meant.length() / 5)
@@ -54,7 +57,10 @@ final class NearMisses {
         return LevenshteinDistance.getDefaultInstance().apply(one, other);
     }
 
-    /** As {@code POLYQUEUE_CORS_ORIGINS}, which lacks its API. One word after the prefix says too little. */
+    /**
+     * Detects missing words, as in {@code POLYQUEUE_CORS_ORIGINS}. At least two words must follow the prefix, because
+     * one is too ambiguous.
+     */
     private static boolean hasOnlyWordsOf(String variable, String setting) {
         List<String> words = List.of(variable.split("_"));
         return words.size() > 2 && List.of(setting.split("_")).containsAll(words);

@@ -23,29 +23,32 @@ import org.springframework.util.unit.DataSize;
  * property or an argument ({@code --polyqueue.data-dir=}).
  *
  * @param port the port for all APIs. {@code 0} picks a free port, which the server logs when it is ready
- * @param additionalPorts more ports, which answer exactly as the first does and share its limits. The container image sets it to
- *     {@code 4566,4576,9325}, the ports of LocalStack and of ElasticMQ's web page
+ * @param additionalPorts additional ports, which behave exactly like the main port and share its limits. The container
+ *     image sets it to {@code 4566,4576,9325}, the ports of LocalStack and of ElasticMQ's web UI
  * @param dataDir the directory for the bundled PostgreSQL and its data
- * @param ephemeral whether the server is for one test run. It then takes a free port on the loopback address and a temporary
- *     directory, prints {@code POLYQUEUE_URL=} and its URL when it is ready, and stops and deletes its data when its standard input is closed
- * @param database the database to use instead
- * @param allowedHosts more host names by which the server may be reached, such as {@code queues.example}, {@code
- *     *.example.com} for all subdomains, or {@code *} for all. Always allowed are IP addresses, names without a dot, the
- *     machine's own name, the hosts of public URLs, the clouds' queue endpoints, LocalStack's names, and names that end
- *     in {@code .localhost}, {@code .localdomain}, {@code .local}, {@code .internal}, {@code .svc}, {@code .test} or
- *     {@code .home.arpa}. With keys or logins, only browsers are held to this
- * @param idleTimeout how long a connection may be silent between two requests before the server closes it. Keep it
- *     longer than clients and proxies keep idle connections, so that none sends a request while the server closes it
+ * @param ephemeral whether the server exists for one test run only. It then uses a free loopback port and a temporary
+ *     directory, and prints {@code POLYQUEUE_URL=} and its URL when it is ready. When its standard input is closed, it
+ *     stops and deletes its data
+ * @param database the external database, if any
+ * @param allowedHosts additional host names by which the server may be reached, such as {@code queues.example},
+ *     {@code *.example.com} for all subdomains, or {@code *} for all. These are always allowed: IP addresses, names
+ *     without a dot, the machine's own name, the hosts of public URLs, the clouds' queue endpoints, LocalStack's names,
+ *     and names that end in {@code .localhost}, {@code .localdomain}, {@code .local}, {@code .internal}, {@code .svc},
+ *     {@code .test} or {@code .home.arpa}. With keys or logins, the check applies only to browsers
+ * @param idleTimeout how long a connection may be idle between requests before the server closes it. Keep it above the
+ *     idle timeouts of clients and proxies, so that they never send a request on a closing connection
  * @param transferTimeout how long a client may take to send a whole body, or to read a whole response
- * @param testTools whether the test tools below {@code /_polyqueue/} are on. Without logins, everyone who can reach the port can use them. By
- *     default, they are on with the bundled PostgreSQL, unless keys or logins are configured, and off with a database of your own
- * @param historySize memory for the history of messages, which the test tools show. The journal of requests takes a
- *     quarter as much again. The oldest events and requests are dropped first. By
- *     default {@code 64MB}, or a sixteenth of the heap if that is less
- * @param memoryBudget how many bytes of messages the server holds at once, in requests and responses. Beyond that, receives return
- *     fewer messages and requests are throttled. By default, an eighth of the heap; at least {@code 8MB}
+ * @param testTools whether the test tools under {@code /_polyqueue/} are on. Without logins, everyone who can reach the
+ *     port can use them. By default, they are on with the bundled PostgreSQL, unless keys or logins are configured, and
+ *     off with an external database
+ * @param historySize the memory for the test tools' message history. The request journal takes an additional quarter of
+ *     this size. The oldest events and requests are dropped first. By default {@code 64MB}, or a sixteenth of the heap
+ *     if that is less
+ * @param memoryBudget how many bytes of messages the server holds at once, in requests and responses. Beyond that,
+ *     receives return fewer messages and requests are throttled. By default, an eighth of the heap; at least
+ *     {@code 8MB}
  * @param tls the server's certificate
- * @param cluster how nodes on one database work together
+ * @param cluster how servers that share a database work together
  */
 @ConfigurationProperties(PolyqueueSettings.PREFIX)
 public record PolyqueueSettings(
@@ -75,25 +78,27 @@ public record PolyqueueSettings(
     static final String PREFIX = "polyqueue";
 
     /**
-     * @param notifications whether servers wake each other's receivers through LISTEN and NOTIFY. If {@code false}, they poll for
-     *     messages twice a second, as they do behind a connection pooler in transaction mode
+     * @param notifications whether servers wake each other's receivers through LISTEN and NOTIFY. If {@code false},
+     *     they poll for messages twice a second, as they do behind a connection pooler in transaction mode
      */
     public record Cluster(@DefaultValue("true") boolean notifications) {}
 
     /**
      * The settings {@code polyqueue.database.*}.
      *
-     * @param url the PostgreSQL database to use instead of the bundled one: {@code jdbc:postgresql://host:5432/name} or {@code
-     *     postgres://user:password@host:5432/name}
+     * @param url the PostgreSQL database to use instead of the bundled one: {@code jdbc:postgresql://host:5432/name} or
+     *     {@code postgres://user:password@host:5432/name}
      * @param user the database user, if the URL does not contain it
      * @param password the password of that user, if the URL does not contain it
-     * @param nodes on Citus, the nodes to which sends, receives and deletions go, such as {@code worker-1:5432,worker-2:5432}. Each
-     *     connection chooses one that responds. If empty, all goes through the coordinator in the URL
-     * @param patience how long to wait at startup for a database that does not respond
+     * @param nodes on Citus, the nodes that handle sends, receives and deletions, such as
+     *     {@code worker-1:5432,worker-2:5432}. Each connection chooses one that responds. If empty, everything goes
+     *     through the coordinator in the URL
+     * @param startupWait how long to wait at startup for a database that does not respond
      * @param timeout how long a request waits for the database. A connection that stays silent for longer is replaced
      * @param idleTransactionTimeout how long a server that freezes in the middle of a transaction keeps its locks
-     * @param lockTimeout how long a transaction waits for a lock before it makes way for other queues and tries again
-     * @param writers the number of threads that send, receive and delete messages in batches. Each queue always uses the same one
+     * @param lockTimeout how long a transaction waits for a lock before it yields to other queues and retries
+     * @param writers the number of threads that send, receive and delete messages in batches. Each queue always uses
+     *     the same one
      */
     public record Database(
             @Nullable String url,
@@ -102,7 +107,7 @@ public record PolyqueueSettings(
             @DefaultValue List<String> nodes,
 
             @Name("wait") @DefaultValue("60s") @DurationMin(message = "must not be negative")
-            Duration patience,
+            Duration startupWait,
 
             @DefaultValue("15s") @DurationMin(seconds = 1, message = "must be at least 1s")
             Duration timeout,
@@ -138,15 +143,16 @@ public record PolyqueueSettings(
 
         private static void refuseWithoutUrl(String name, @Nullable String value) {
             if (StringUtils.hasText(value)) {
-                throw new InvalidSettingException("polyqueue.database." + name + " is set, but polyqueue.database.url is not. "
-                        + "Set both to use your own PostgreSQL, or neither to use the bundled one");
+                throw new InvalidSettingException(
+                        "polyqueue.database." + name + " is set, but polyqueue.database.url is not. "
+                                + "Set both to use your own PostgreSQL, or neither to use the bundled one");
             }
         }
 
-        /** Without the password, which can be in the URL too. */
+        /** Omits the password and the URL, which may contain it. */
         @Override
         public String toString() {
-            return "Database[user=" + user + ", wait=" + patience + "]";
+            return "Database[user=" + user + ", wait=" + startupWait + "]";
         }
     }
 
@@ -169,7 +175,7 @@ public record PolyqueueSettings(
         return Binder.get(environment).bindOrCreate(PREFIX, PolyqueueSettings.class);
     }
 
-    /** The additional ports without repetitions and without the port that the server has anyway. */
+    /** The additional ports, without duplicates and without the main port. */
     public List<Integer> portsBesides(int mainPort) {
         return additionalPorts.stream()
                 .filter(each -> each != mainPort)
@@ -181,12 +187,12 @@ public record PolyqueueSettings(
         return testTools == null ? !database.isGiven() : testTools;
     }
 
-    /** The memory for the journal of requests, in bytes. */
+    /** The memory for the request journal, in bytes. */
     public long journalBytes() {
         return historyBytes() / 4;
     }
 
-    /** The memory for the history of messages, in bytes. Reading the history takes as much again. */
+    /** The memory for the message history, in bytes. Reading the history can take the same amount again. */
     public long historyBytes() {
         return historySize == null
                 ? Math.min(

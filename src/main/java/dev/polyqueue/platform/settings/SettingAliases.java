@@ -9,12 +9,12 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 
-/** Connects Polyqueue's short settings with those of Spring Boot that mean the same. */
+/** Maps between Polyqueue's short settings and their Spring Boot equivalents. */
 public final class SettingAliases implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     private static final String BUNDLE = "polyqueue";
 
-    /** @throws InvalidSettingException if the settings for TLS are incomplete */
+    /** @throws InvalidSettingException if the TLS settings are incomplete */
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
@@ -25,8 +25,8 @@ public final class SettingAliases implements ApplicationContextInitializer<Confi
     }
 
     /**
-     * Fills in {@code polyqueue.database.*} from {@code spring.datasource.*}. Placeholders could not do it, because compose files pass
-     * unset variables as empty strings.
+     * Fills in {@code polyqueue.database.*} from {@code spring.datasource.*}. Placeholders could not do it, because
+     * compose files pass unset variables as empty strings.
      */
     private static Map<String, Object> database(Binder binder) {
         Map<String, Object> aliases = new HashMap<>();
@@ -41,7 +41,7 @@ public final class SettingAliases implements ApplicationContextInitializer<Confi
         return aliases;
     }
 
-    /** Makes an SSL bundle of {@code polyqueue.tls.*}, and lets the web server use it. */
+    /** Builds an SSL bundle from {@code polyqueue.tls.*} and configures the web server to use it. */
     private static Map<String, Object> tls(Binder binder) {
         TlsSettings tls = binder.bindOrCreate("polyqueue.tls", TlsSettings.class);
         if (tls.certificate() == null) {
@@ -53,7 +53,7 @@ public final class SettingAliases implements ApplicationContextInitializer<Confi
         aliases.put(bundle + "reload-on-update", true);
         aliases.put(bundle + "keystore.certificate", "file:" + tls.certificate());
         aliases.put(bundle + "keystore.private-key", "file:" + tls.key());
-        aliases.put(bundle + "keystore.verify-keys", true); // else half a renewal would replace a working certificate
+        aliases.put(bundle + "keystore.verify-keys", true); // ignores a renewal until both files match
         if (tls.clientCa() != null) {
             aliases.put(bundle + "truststore.certificate", "file:" + tls.clientCa());
             aliases.put("server.ssl.client-auth", "need");

@@ -19,8 +19,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Checks the settings of an application. Their names, types and constraints come from its {@code @ConfigurationProperties}
- * records.
+ * Checks the settings of an application. Their names, types and constraints come from its
+ * {@code @ConfigurationProperties} records.
  */
 public final class Settings {
 
@@ -30,9 +30,7 @@ public final class Settings {
     private final GivenSettings given;
     private final Constraints constraints = new Constraints();
 
-    /**
-     * @param application the class beside which the records are listed
-     */
+    /** @param application the class whose package contains the list of settings records */
     public Settings(Class<?> application) {
         this.records = SettingsRecord.of(application);
         this.given = new GivenSettings(SingletonSupplier.of(

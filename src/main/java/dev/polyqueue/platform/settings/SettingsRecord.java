@@ -44,7 +44,7 @@ record SettingsRecord(String prefix, Class<?> type) {
     private static String prefix(Class<?> type) {
         ConfigurationProperties properties = type.getAnnotation(ConfigurationProperties.class);
         if (properties == null || !type.isRecord()) {
-            throw new IllegalStateException(type + " is no record with @ConfigurationProperties");
+            throw new IllegalStateException(type + " is not a record with @ConfigurationProperties");
         }
         return properties.prefix().isEmpty() ? properties.value() : properties.prefix();
     }

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.pem.PemContent;
 
 /**
- * The settings {@code polyqueue.tls.*}. {@link SettingAliases} makes an SSL bundle of the files.
+ * The settings {@code polyqueue.tls.*}. {@link SettingAliases} builds an SSL bundle from the files.
  *
- * @param certificate a PEM file with the certificate of this server, followed by those that lead to its authority. If set, the server
- *     speaks HTTPS. A new certificate is used within seconds
+ * @param certificate a PEM file with the server's certificate, followed by any intermediate certificates. If set, the
+ *     server speaks HTTPS. A renewed certificate takes effect within seconds
  * @param key a PEM file with the private key of that certificate
- * @param clientCa a PEM file with certificates of authorities. If set, clients must present a certificate that one of them has signed
- * @param healthPort a second port, which is open only if the server speaks HTTPS. It answers the readiness and liveness probes in plain
- *     HTTP and nothing else, for callers without a certificate. The container image sets it to 9323
+ * @param clientCa a PEM file with CA certificates. If set, clients must present a certificate signed by one of them
+ * @param healthPort a second port, which is open only if the server speaks HTTPS. It serves only the readiness and
+ *     liveness probes, in plain HTTP, for callers without a certificate. The container image sets it to 9323
  */
 public record TlsSettings(
         @Nullable String certificate,
@@ -79,17 +79,18 @@ public record TlsSettings(
                 return content;
             }
         } catch (AccessDeniedException denied) {
-            throw new InvalidSettingException(PREFIX + name + " is " + file + ", which this server may not read", denied);
+            throw new InvalidSettingException(
+                    PREFIX + name + " is " + file + ", which this server has no permission to read", denied);
         } catch (IOException | InvalidPathException missing) {
             throw new InvalidSettingException(PREFIX + name + " is " + file + ", but there is no such file", missing);
-        } catch (RuntimeException unreadable) { // Spring's exceptions can quote the file
-            // reported below
+        } catch (RuntimeException unreadable) {
+            // Reported below without the cause, because Spring's exceptions can quote the file's content
         }
         throw new InvalidSettingException(PREFIX + name + " is " + file + ", which contains no "
                 + (name.equals("key") ? "unencrypted private key" : "certificate") + " in PEM format");
     }
 
-    /** Whether the certificate confirms what the key signs. */
+    /** Whether the key belongs to the certificate, tested by signing and verifying. */
     private static boolean isKeyOf(X509Certificate certificate, PrivateKey key) {
         String algorithm = switch (key.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";

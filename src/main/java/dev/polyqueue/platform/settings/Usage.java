@@ -52,9 +52,9 @@ public final class Usage {
     private Usage() {}
 
     /**
-     * Returns the output that the arguments ask for, with a line break at its end, or null if the server is to start.
+     * Returns the output that the arguments ask for, ending in a line break, or null if the server is to start.
      *
-     * @param application the class beside which the settings records are listed
+     * @param application the class whose package contains the list of settings records
      */
     public static @Nullable String answer(String[] arguments, Class<?> application) {
         List<String> all = List.of(arguments);

@@ -10,7 +10,7 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.stereotype.Component;
 
-/** Logs until when the server's certificate is valid, at the start and whenever it is replaced. */
+/** Logs the expiry date of the server's certificate at startup and whenever the certificate is replaced. */
 @Component
 final class CertificateLog implements InitializingBean {
 

@@ -23,8 +23,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
 /**
- * Answers probes in plain HTTP while the server's port needs TLS, and perhaps a client certificate. {@code management.server.port} can
- * do that too, but takes the metrics along.
+ * Serves health probes in plain HTTP when the main port requires TLS and possibly a client certificate.
+ * {@code management.server.port} could do that too, but would also move the metrics to that port.
  */
 @Component
 final class HealthPort implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
@@ -69,7 +69,7 @@ final class HealthPort implements WebServerFactoryCustomizer<TomcatServletWebSer
         return result.getStatus().equals(Status.UP) ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE;
     }
 
-    /** Answers every request to the port itself, so that none can reach an API without TLS. */
+    /** Handles every request to the health port, so that none can reach an API without TLS. */
     private final class ProbeValve extends ValveBase {
 
         private final Connector connector;

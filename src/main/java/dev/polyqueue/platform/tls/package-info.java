@@ -1,6 +1,4 @@
-/**
- * What goes with TLS besides the SSL bundle that Spring Boot makes of the settings.
- */
+/** Additions to Spring Boot's TLS support: a log of certificate expiry, and a plain HTTP port for health probes. */
 @NullMarked
 package dev.polyqueue.platform.tls;
 

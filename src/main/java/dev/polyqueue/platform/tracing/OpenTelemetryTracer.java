@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Records a span for each request, as a child of the caller's span if the request names one. The span is created when the
- * request is answered, so that it costs nothing before and need not be passed between threads.
+ * Records a span for each request, as a child of the caller's span if the request names one. The span is created only
+ * after the response, so it adds no latency and need not be passed between threads.
  */
 final class OpenTelemetryTracer implements RequestTracer, AutoCloseable {
 
@@ -38,7 +38,7 @@ final class OpenTelemetryTracer implements RequestTracer, AutoCloseable {
         this.propagator = new OtelPropagator(sdk.getPropagators(), tracer);
     }
 
-    /** @throws InvalidSettingException if OpenTelemetry refuses its variables */
+    /** @throws InvalidSettingException if the {@code OTEL_*} variables are invalid */
     static OpenTelemetryTracer start() {
         try {
             return new OpenTelemetryTracer(AutoConfiguredOpenTelemetrySdk.builder()
@@ -77,7 +77,9 @@ final class OpenTelemetryTracer implements RequestTracer, AutoCloseable {
         span.start().end();
     }
 
-    /** Sends the remaining spans. If the collector does not respond, they are lost rather than delaying the shutdown. */
+    /**
+     * Sends the remaining spans. If the collector does not respond, they are lost rather than delaying the shutdown.
+     */
     @Override
     public void close() {
         sdk.shutdown().join(MAX_SHUTDOWN_SECONDS, TimeUnit.SECONDS);

@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The beans of this package. */
+/** Enables tracing if {@code polyqueue.tracing.enabled} is set. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(TracingConfiguration.Settings.class)
 class TracingConfiguration {
@@ -15,8 +15,8 @@ class TracingConfiguration {
     /**
      * The settings {@code polyqueue.tracing.*}.
      *
-     * @param enabled whether to send traces to OpenTelemetry. Its own variables, such as {@code OTEL_EXPORTER_OTLP_ENDPOINT},
-     *     say where to
+     * @param enabled whether to send traces to OpenTelemetry. OpenTelemetry's variables, such as
+     *     {@code OTEL_EXPORTER_OTLP_ENDPOINT}, set the destination
      */
     @ConfigurationProperties(prefix = "polyqueue.tracing", ignoreUnknownFields = false)
     record Settings(@DefaultValue("false") boolean enabled) {}

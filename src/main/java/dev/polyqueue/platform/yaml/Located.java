@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.yaml;
 
-/** Something that a file declares. */
+/** An object that is declared in a file. */
 public interface Located {
 
-    /** Where its declaration begins. */
+    /** The start of the declaration. */
     Location location();
 }

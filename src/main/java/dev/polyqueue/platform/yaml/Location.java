@@ -6,8 +6,8 @@ import java.util.Comparator;
  * A position in a file.
  *
  * @param file the name of the file, as the user gave it
- * @param line from 1; 0 if only the file is known
- * @param column from 1; 0 if only the line is known
+ * @param line 1-based; 0 if only the file is known
+ * @param column 1-based; 0 if only the line is known
  */
 public record Location(String file, int line, int column) implements Comparable<Location> {
 

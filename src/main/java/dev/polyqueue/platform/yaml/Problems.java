@@ -30,10 +30,10 @@ public final class Problems {
     }
 
     /**
-     * Runs a step and adds a problem if the dialect refuses it.
+     * Runs a step, and records a problem if it throws the given exception.
      *
-     * @param refusal the type of exception with which the dialect refuses
-     * @return the result of the step, or null if it was refused
+     * @param refusal the type of exception that signals invalid input
+     * @return the step's result, or null if it threw that exception
      */
     public <T> @Nullable T check(Location location, Class<? extends RuntimeException> refusal, Supplier<T> step) {
         try {
@@ -56,9 +56,9 @@ public final class Problems {
     }
 
     /**
-     * Adds an object to those that are declared, or a problem if it is declared already.
+     * Adds an object to the map, or records a problem if its key is already taken.
      *
-     * @param what the object and where its name is unique, such as {@code the queue a of this account}
+     * @param what describes the object and the scope of its name, such as {@code the queue a of this account}
      */
     public <K, D extends Located> void addUnique(Map<K, D> declared, K key, D object, String what) {
         D first = declared.putIfAbsent(key, object);
@@ -72,21 +72,22 @@ public final class Problems {
     }
 
     /**
-     * How often problems were added. Those added again count too, so that a declaration that a YAML alias repeats is found
-     * invalid again.
+     * The number of problems added, including duplicates, so that an invalid declaration also raises the count when a
+     * YAML alias repeats it.
      */
     public int count() {
         return count;
     }
 
     /**
-     * @param setting the name of the setting that names the files
+     * @param setting the setting that lists the files
      * @throws InvalidSettingException if there are any problems
      */
     public void throwIfAny(String setting, String files) {
         if (!found.isEmpty()) {
-            throw new InvalidSettingException(setting + ": " + found.size() + (found.size() == 1 ? " mistake in " : " mistakes in ")
-                    + files + ":\n" + String.join("\n", lines()));
+            throw new InvalidSettingException(
+                    setting + ": " + found.size() + (found.size() == 1 ? " mistake in " : " mistakes in ") + files
+                            + ":\n" + String.join("\n", lines()));
         }
     }
 

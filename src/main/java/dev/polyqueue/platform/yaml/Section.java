@@ -15,7 +15,9 @@ import java.util.function.Predicate;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
 
-/** A mapping with a fixed set of valid keys. Mistakes are added to the problems; a faulty value reads as absent. */
+/**
+ * A YAML mapping with a fixed set of valid keys. Mistakes are recorded as problems; an invalid value reads as absent.
+ */
 public final class Section {
 
     private static final int MIN_PART = 4;
@@ -28,7 +30,7 @@ public final class Section {
     /**
      * Reads a mapping and reports its unknown keys.
      *
-     * @param section a mapping or nothing; any other value is a mistake
+     * @param section a mapping or an empty value; any other value is a mistake
      * @param what the section's name in messages, such as {@code an SQS queue}
      * @param keys the valid keys
      */
@@ -52,7 +54,7 @@ public final class Section {
     }
 
     /**
-     * The message about an unknown key, which suggests the key that was probably meant.
+     * Builds the error message for an unknown key, suggesting the closest valid one.
      *
      * @param what the name of the mapping in messages, such as {@code a queue}
      * @param keys the valid keys, at least one
@@ -67,7 +69,7 @@ public final class Section {
                 : unknown + "valid keys of " + what + " are " + String.join(", ", keys);
     }
 
-    /** The edit distance; 0 if the unknown key is a part of the known one, as {@code fifo} is of {@code FifoQueue}. */
+    /** The edit distance; 0 if the known key contains the unknown one, as {@code FifoQueue} contains {@code fifo}. */
     private static int distance(String known, String key) {
         String part = plain(key);
         return part.length() >= MIN_PART && plain(known).contains(part)
@@ -79,7 +81,7 @@ public final class Section {
         return key.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 
-    /** Where the section begins. */
+    /** The start of the section. */
     public Location location() {
         return section.location();
     }
@@ -95,7 +97,7 @@ public final class Section {
         return entry == null ? null : entry.value();
     }
 
-    /** The text of a key's single value; null if absent. */
+    /** The text of a key's scalar value; null if absent. */
     public @Nullable String text(String key) {
         Value value = value(key);
         return value == null ? null : text(key, value);
@@ -110,9 +112,9 @@ public final class Section {
     }
 
     /**
-     * The text of a key.
+     * The text of a key's value, or the default if absent. Records a problem if the text is invalid.
      *
-     * @param rule what a valid text is like, for messages
+     * @param rule completes the error message "key must ..."
      */
     public String text(String key, String defaultValue, Predicate<String> isValid, String rule) {
         String text = text(key);
@@ -123,9 +125,10 @@ public final class Section {
     }
 
     /**
-     * Reads each key that is present separately, so that mistakes are reported at its location. Refused ones are left out.
+     * Reads the given keys one by one, so that each mistake is reported at its own location. Absent and invalid keys
+     * are left out of the result.
      *
-     * @param refusal the type of exception with which the reader refuses
+     * @param refusal the type of exception that the reader throws for an invalid value
      */
     public <T> Map<String, T> readEach(
             List<String> keys, Class<? extends RuntimeException> refusal, Function<String, T> reader) {
@@ -151,7 +154,7 @@ public final class Section {
         return List.of();
     }
 
-    /** The texts of all keys that are present, each of which must have a single value. */
+    /** The texts of all keys that are present. Their values must be scalars. */
     public Map<String, String> texts() {
         Map<String, String> texts = new LinkedHashMap<>();
         for (String key : entries.keySet()) {
@@ -189,7 +192,7 @@ public final class Section {
             return null;
         }
         if (value instanceof Scalar scalar) {
-            if (scalar.text().indexOf('\0') < 0) { // PostgreSQL accepts no such text
+            if (scalar.text().indexOf('\0') < 0) { // PostgreSQL cannot store a null character
                 return scalar.text();
             }
             problems.add(value.location(), key + " must not contain a null character");

@@ -30,14 +30,14 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
     }
 
     /**
-     * A single value.
+     * A scalar value.
      *
      * @param text the value without quotation marks
-     * @param written the value for messages
+     * @param written the value as shown in error messages
      */
     record Scalar(Location location, String text, Type type, String written) implements Value {
 
-        /** A value whose text is exactly what the file has. */
+        /** Creates a scalar that error messages show in quotation marks. */
         public Scalar(Location location, String text, Type type) {
             this(location, text, type, "\"" + text + "\"");
         }
@@ -59,8 +59,8 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
         }
 
         /**
-         * Parses an integer of YAML 1.2: decimal, octal with the prefix {@code 0o}, or hexadecimal with {@code 0x}. Keeps
-         * anything else as text, to which the file has given the tag {@code !!int}.
+         * Parses a YAML 1.2 integer: decimal, octal ({@code 0o}) or hexadecimal ({@code 0x}). Any other text tagged
+         * {@code !!int} stays a string.
          */
         private Object integer() {
             try {

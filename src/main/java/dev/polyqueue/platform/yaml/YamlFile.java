@@ -35,31 +35,37 @@ public final class YamlFile {
             Tag.BOOL, Type.FLAG,
             Tag.NULL, Type.NOTHING);
 
-    /** How much aliases may repeat, in characters. Aliases of aliases could else fill the memory with a few lines. */
+    /**
+     * The maximum number of characters that aliases may expand to. Nested aliases could otherwise fill the heap from a
+     * few lines.
+     */
     private static final long MAX_REPEATED = 8_000_000;
 
     private static final int MAX_REQUEST_CHARS = 1 << 20;
 
-    /** A key and a scalar are one event of the parser each, a list and a map two. Enough for thousands of queues. */
+    /** Enough parser events for thousands of queues. A key or scalar is one event, and a list or mapping two. */
     private static final int MAX_REQUEST_EVENTS = 50_000;
 
-    /** What a value counts in addition to its text, because an empty list takes memory too. */
+    /** The size charged for each value on top of its text, because even an empty list takes memory. */
     private static final int VALUE_SIZE = 100;
 
     /** Longer numbers are read as text, because the time to parse them grows with the square of their length. */
     private static final int MAX_NUMBER_LENGTH = 1_000;
 
-    /** @param size in characters, with everything that aliases in it repeat */
+    /** @param size the size in characters, with aliases expanded */
     private record Converted(Value value, long size) {}
 
     private final String name;
     private final Problems problems;
     private final boolean secret;
 
-    /** Values by node, because anchors can be referenced repeatedly. Empty during a conversion, to detect cycles. */
+    /**
+     * The converted values by YAML node, for aliases to reuse. An empty entry marks a conversion in progress, which
+     * detects cycles.
+     */
     private final Map<Node, Optional<Converted>> converted = new IdentityHashMap<>();
 
-    /** The size of all values so far, and how much of it aliases have repeated. */
+    /** The total size of the values converted so far. {@code repeated} is the part that comes from aliases. */
     private long size;
 
     private long repeated;
@@ -69,8 +75,8 @@ public final class YamlFile {
     }
 
     /**
-     * @param name the name of the file in messages
-     * @param secret whether messages must not contain texts of the file
+     * @param name the file name to use in error messages
+     * @param secret whether error messages must not quote the file
      */
     public YamlFile(String name, Problems problems, boolean secret) {
         this.name = name;
@@ -78,7 +84,9 @@ public final class YamlFile {
         this.secret = secret;
     }
 
-    /** Like {@link #read}, but first checks the size of the text, because each value takes hundreds of bytes of memory. */
+    /**
+     * Like {@link #read}, but first checks the size of the text, because each value takes hundreds of bytes of memory.
+     */
     public @Nullable Value readFromRequest(String text) {
         if (text.length() > MAX_REQUEST_CHARS) {
             problems.add(Location.of(name), "the file must not have more than " + MAX_REQUEST_CHARS + " characters");
@@ -99,11 +107,13 @@ public final class YamlFile {
                     .findAny()
                     .isPresent();
         } catch (YamlEngineException broken) {
-            return false; // reading stops at the same place, and reports the mistake
+            return false; // read() fails at the same place and reports it
         }
     }
 
-    /** The only document in the text; null if there is none, the text is not valid YAML, or its aliases repeat too much. */
+    /**
+     * Parses the text's only document. Returns null if there is none, the YAML is invalid, or aliases expand too much.
+     */
     public @Nullable Value read(String text) {
         LoadSettings settings = LoadSettings.builder()
                 .setSchema(new CoreSchema())
@@ -115,7 +125,7 @@ public final class YamlFile {
             if (repeated <= MAX_REPEATED) {
                 return document;
             }
-            problems.add(Location.of(name), "the aliases in the file repeat too much");
+            problems.add(Location.of(name), "the aliases in the file expand to too much data");
         } catch (MarkedYamlEngineException broken) {
             Optional<Mark> mark = broken.getProblemMark().or(broken::getContextMark);
             problems.add(location(mark), "not valid YAML: " + reason(broken));
@@ -128,7 +138,7 @@ public final class YamlFile {
 
     private String reason(MarkedYamlEngineException broken) {
         if (secret) {
-            return "put texts with special characters in quotation marks, and indent with spaces";
+            return "put values with special characters in quotation marks, and indent with spaces";
         }
         String problem = oneLine(broken.getProblem());
         return broken.getContext() == null ? problem : oneLine(broken.getContext()) + ", " + problem;
@@ -190,7 +200,7 @@ public final class YamlFile {
                 problems.add(location, "a key must be a single value");
                 continue;
             }
-            value(key); // for its size, because a key can be an alias too
+            value(key); // counts the key's size, because a key can be an alias too
             Entry entry = new Entry(location, key.getValue(), value(tuple.getValueNode()));
             Entry first = entries.putIfAbsent(entry.key(), entry);
             if (first != null) {

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A key with which a caller signs requests.
  *
- * @param id names the key in signatures
- * @param secret what signatures are checked with
- * @param name the name of the caller, for people. By default the ID
+ * @param id the key's ID in signatures
+ * @param secret the secret or public key that verifies signatures
+ * @param name the caller's display name; by default the ID
  * @param account the caller's account; null if each request names its own
- * @param rights what the caller may do
- * @param quota how much the caller may use
+ * @param rights the actions and queues that the caller may use
+ * @param quota the caller's limits on requests and stored messages
  * @param <S> the type of the secret
  */
 public record Key<S>(
@@ -27,10 +27,10 @@ public record Key<S>(
     }
 
     /**
-     * Counts a request of the caller.
+     * Counts a request against the key's quota, and throws if the quota is exceeded.
      *
-     * @param sends whether it sends messages
-     * @param refusal returns the API's error for too many requests, given the reason
+     * @param sends whether the request sends messages
+     * @param refusal creates the API's throttling error from a message
      */
     public void use(boolean sends, Function<String, ? extends RuntimeException> refusal) {
         String reason = quota.use(sends);

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * What the keys of an API are like. Each dialect has one.
+ * Describes an API's keys and how to read them. Each API has one implementation.
  *
- * @param <S> the type of what signatures are checked with
+ * @param <S> the type of the secret or public key that verifies signatures
  */
 public interface KeyFormat<S> {
 
-    /** The API's name for people. */
+    /** The API's display name. */
     default String api() {
         return dialect().name();
     }
@@ -26,20 +26,23 @@ public interface KeyFormat<S> {
         return dialect().name().toLowerCase(Locale.ROOT);
     }
 
-    /** The name of the secret in the keys file. With {@code File} at its end, it names a file with the secret. */
+    /**
+     * The secret's field name in the keys file. The same name with the suffix {@code File} refers to a file that holds
+     * the secret.
+     */
     default String secretName() {
         return "secret";
     }
 
     /**
-     * Reads what signatures are checked with.
+     * Parses a secret.
      *
-     * @param what the name of the text, with which the message of an exception begins. The message does not contain the text
+     * @param what describes the text at the start of an error message, which never quotes the text itself
      * @throws dev.polyqueue.platform.settings.InvalidSettingException if the text is invalid
      */
     S secret(String what, String text);
 
-    /** What an account looks like, such as {@code 12 digits}; null if callers have no accounts. */
+    /** The account format for error messages, such as {@code 12 digits}; null if callers have no accounts. */
     default @Nullable String accountRule() {
         return null;
     }
@@ -48,7 +51,7 @@ public interface KeyFormat<S> {
         return false;
     }
 
-    /** The account of a key whose entry names none; null if each request names its own. */
+    /** The default account of a key whose entry has none; null if each request names its own. */
     default @Nullable String accountOf(String id, Environment environment) {
         return null;
     }
@@ -56,6 +59,6 @@ public interface KeyFormat<S> {
     /** The names of all actions. */
     Collection<String> actions();
 
-    /** The keys in the settings of the API, by ID. */
+    /** The keys configured in the API's settings, by ID. */
     Map<String, Key<S>> inSettings(Environment environment);
 }

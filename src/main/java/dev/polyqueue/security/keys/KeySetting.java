@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An access key in a list of settings.
+ * An access key as configured in the settings.
  *
  * @param id the ID of an access key. If any keys are set, every request must be signed with one of them
  * @param secret the secret of that access key
@@ -18,8 +18,8 @@ public record KeySetting(@Nullable String id, @Nullable String secret) {
     /**
      * Reads the access keys of an API.
      *
-     * @param list the name of the setting with the list
-     * @param secret what signatures are checked with, given the secret
+     * @param list the name of the list setting
+     * @param secret converts the configured secret to the form that verifies signatures
      * @throws InvalidSettingException if an entry is incomplete or a duplicate; the message names the setting
      */
     public static <S> Map<String, Key<S>> read(String list, List<KeySetting> settings, Function<String, S> secret) {
@@ -28,10 +28,12 @@ public record KeySetting(@Nullable String id, @Nullable String secret) {
             KeySetting setting = settings.get(i);
             String name = list + "[" + i + "]";
             if (setting.id == null || setting.id.isBlank()) {
-                throw new InvalidSettingException(name + ".id is missing. Set it to the access key ID that clients use");
+                throw new InvalidSettingException(
+                        name + ".id is missing. Set it to the access key ID that clients use");
             }
             if (setting.secret == null || setting.secret.isBlank()) {
-                throw new InvalidSettingException(name + ".secret is missing. Set it to the secret of the access key " + setting.id);
+                throw new InvalidSettingException(
+                        name + ".secret is missing. Set it to the secret of the access key " + setting.id);
             }
             if (keys.put(setting.id, Key.unrestricted(setting.id, secret.apply(setting.secret))) != null) {
                 throw new InvalidSettingException(name + ".id is the same as that of another key: " + setting.id);

@@ -15,34 +15,34 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
 
 /**
- * The keys of an API that are in force. They can change at any time.
+ * An API's current keys. They can change at any time.
  *
- * @param <S> the type of what signatures are checked with
+ * @param <S> the type of the secret or public key that verifies signatures
  */
 public final class Keys<S> {
 
-    /** Stands in the keys file instead of a list of keys, to let everyone use an API. */
+    /** The keys file value that replaces a list of keys to open an API to everyone. */
     static final String OPEN = "open";
 
     private final KeyFormat<S> format;
     private UnaryOperator<Key<S>> defaultAccount = UnaryOperator.identity();
     private Map<String, Key<S>> settings = Map.of();
     private volatile boolean required;
-    private volatile Map<String, Key<S>> inForce = Map.of();
+    private volatile Map<String, Key<S>> current = Map.of();
 
     public Keys(KeyFormat<S> format) {
         this.format = format;
     }
 
-    /** Keys that never change. */
+    /** Creates a fixed set of keys. */
     public Keys(KeyFormat<S> format, Map<String, Key<S>> keys) {
         this(format);
         use(keys);
     }
 
     /**
-     * Whether requests must be signed with one of the keys. On a secured server they must, even if there is no key, unless the keys
-     * file declares the API open.
+     * Whether requests must be signed with one of the keys. On a secured server they must, even if there is no key,
+     * unless the keys file declares the API open.
      */
     public boolean areRequired() {
         return required;
@@ -50,18 +50,18 @@ public final class Keys<S> {
 
     /** The key with that ID, or null. */
     public @Nullable Key<S> find(String id) {
-        return inForce.get(id);
+        return current.get(id);
     }
 
     KeyFormat<S> format() {
         return format;
     }
 
-    /** What applies to requests, for the log. */
+    /** A summary for the log. */
     String summary() {
         return !required
                 ? format.api() + " accepts everyone"
-                : format.api() + " accepts " + inForce.size() + (inForce.size() == 1 ? " key" : " keys");
+                : format.api() + " accepts " + current.size() + (current.size() == 1 ? " key" : " keys");
     }
 
     /**
@@ -74,14 +74,14 @@ public final class Keys<S> {
         required = secured || !settings.isEmpty();
     }
 
-    /** Whether nobody can use the API. */
-    boolean admitNobody() {
-        return required && inForce.isEmpty();
+    /** Whether keys are required but there are none, so that nobody can use the API. */
+    boolean admitsNobody() {
+        return required && current.isEmpty();
     }
 
-    /** The keys that may store only a number of messages. */
+    /** The keys that have a limit on stored messages. */
     List<Key<S>> withLimitedMessages() {
-        return inForce.values().stream()
+        return current.values().stream()
                 .filter(key -> key.quota().limitsMessages())
                 .toList();
     }
@@ -90,15 +90,16 @@ public final class Keys<S> {
         Map<String, Key<S>> complete = new HashMap<>(keys);
         complete.replaceAll((id, key) -> defaultAccount.apply(key));
         settings = Map.copyOf(complete);
-        inForce = settings;
+        current = settings;
         required = !settings.isEmpty();
     }
 
     /**
-     * Reads the section of this API. Keys that are in the settings too are replaced, because their entries here can restrict them.
+     * Reads this API's section of the keys file. An entry replaces a key with the same ID from the settings, so that it
+     * can restrict that key.
      *
-     * @param secrets reads the secret in a file
-     * @return puts the keys into force
+     * @param secrets reads a secret from the named file
+     * @return an action that activates the keys
      */
     Runnable read(Section file, UnaryOperator<String> secrets, Problems problems) {
         if (file.value(format.section()) instanceof Value.Scalar scalar
@@ -109,7 +110,7 @@ public final class Keys<S> {
             }
             return () -> {
                 required = false;
-                inForce = Map.of();
+                current = Map.of();
             };
         }
         Map<String, Key<S>> keys = new HashMap<>(settings);
@@ -119,15 +120,16 @@ public final class Keys<S> {
             if (key != null) {
                 Location first = locations.putIfAbsent(key.id(), item.location());
                 if (first != null) {
-                    problems.add(item.location(), "the key " + key.id() + " is already in line " + first.line());
+                    problems.add(
+                            item.location(), "the key " + key.id() + " is already declared in line " + first.line());
                 }
                 keys.put(key.id(), defaultAccount.apply(key));
             }
         }
         return () -> {
-            inForce = Map.copyOf(keys);
+            current = Map.copyOf(keys);
             required = true;
-            // Otherwise, removing the entry of such a key would lift its restrictions
+            // Forget the replaced keys. Otherwise, removing such an entry would bring the unrestricted key back
             Map<String, Key<S>> notReplaced = new HashMap<>(settings);
             notReplaced.keySet().removeAll(locations.keySet());
             settings = Map.copyOf(notReplaced);
@@ -202,7 +204,7 @@ public final class Keys<S> {
                         .noneMatch(name -> PatternMatchUtils.simpleMatchIgnoreCase(pattern, name))) {
                     problems.add(
                             entry.location(ACTIONS),
-                            "no action of " + format.api() + " matches \"" + pattern + "\". They are "
+                            "no action of " + format.api() + " matches \"" + pattern + "\". The actions are "
                                     + String.join(", ", format.actions()));
                 }
             }
@@ -226,7 +228,7 @@ public final class Keys<S> {
             return null;
         }
 
-        /** The texts in a list; everything if it is absent. */
+        /** Reads a list of patterns. An absent list matches everything. */
         private List<String> patterns(Section entry, String name) {
             if (entry.value(name) == null) {
                 return Rights.ALL.actions();
@@ -236,7 +238,7 @@ public final class Keys<S> {
                 if (item instanceof Value.Scalar scalar && scalar.type() != Value.Type.NOTHING) {
                     patterns.add(scalar.text());
                 } else {
-                    problems.add(item.location(), name + " must be a list of texts, such as [\"orders-*\"]");
+                    problems.add(item.location(), name + " must be a list of strings, such as [\"orders-*\"]");
                 }
             }
             return patterns;

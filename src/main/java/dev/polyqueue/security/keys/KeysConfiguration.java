@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The beans of this package, besides those that {@link KeysFile} registers. */
+/** Defines this package's beans, except those that {@link KeysFile} registers. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(KeysSettings.class)
 @Import(KeysJobs.class)

@@ -25,8 +25,8 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 
 /**
- * The file with the keys of callers and with users. It is read before anything starts, so that mistakes are reported at once, and again when it or
- * a file that it names has changed. If the new version has mistakes, the old one stays in force.
+ * Loads the keys file, which lists API keys and users. It is read before anything starts, so that mistakes are reported
+ * at once, and reloaded when it or a secret file changes. If the new version has mistakes, the old one stays in effect.
  */
 public final class KeysFile implements ApplicationContextInitializer<GenericApplicationContext> {
 
@@ -64,13 +64,13 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         return apis;
     }
 
-    /** Reads the file again if it has changed. To be called about once a second. */
+    /** Reloads the file if it has changed. Called about once a second. */
     public void refresh() {
         if (name != null && files.haveChanged()) {
             try {
                 read(name);
             } catch (InvalidSettingException mistakes) {
-                log.error("The keys stay as they were. {}", mistakes.sentence());
+                log.error("Keeping the previous keys. {}", mistakes.sentence());
             }
         }
     }
@@ -104,10 +104,10 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
 
     private void logClosedApis(String file) {
         apis.stream()
-                .filter(Keys::admitNobody)
+                .filter(Keys::admitsNobody)
                 .map(Keys::format)
                 .forEach(format -> log.info(
-                        "Nobody can use {}, because it has no keys. To let everyone, write \"{}: {}\" in {}",
+                        "Nobody can use {}, because it has no keys. To open it to everyone, write \"{}: {}\" in {}",
                         format.api(),
                         format.section(),
                         Keys.OPEN,
@@ -118,7 +118,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         try {
             return Path.of(name).toAbsolutePath();
         } catch (InvalidPathException notAPath) {
-            throw KeysSettings.bad("must be the path of a file, but is \"" + name + "\"");
+            throw KeysSettings.invalidKeysFile("must be the path of a file, but is \"" + name + "\"");
         }
     }
 
@@ -126,18 +126,18 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         try {
             return Files.readString(path, StandardCharsets.UTF_8);
         } catch (CharacterCodingException notUtf8) {
-            throw KeysSettings.bad("must be a file in UTF-8, which " + name + " is not");
+            throw KeysSettings.invalidKeysFile("must be a UTF-8 file, but " + name + " is not");
         } catch (AccessDeniedException denied) {
-            throw KeysSettings.bad("is " + name + ", which this server may not read");
+            throw KeysSettings.invalidKeysFile("is " + name + ", which this server has no permission to read");
         } catch (IOException missing) {
-            throw KeysSettings.bad("is " + name + ", but there is no such file"
+            throw KeysSettings.invalidKeysFile("is " + name + ", but there is no such file"
                     + (Path.of(name).isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath()));
         }
     }
 
     /**
-     * Returns the text in a file, such as Docker and Kubernetes mount, without line breaks at its end, which editors and {@code echo}
-     * add.
+     * Reads a secret file, such as a Docker or Kubernetes secret. Strips the trailing line breaks that editors and
+     * {@code echo} add.
      *
      * @throws InvalidSettingException if the file cannot be read
      */

@@ -3,10 +3,10 @@ package dev.polyqueue.security.keys;
 import dev.polyqueue.engine.time.Pacing;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Keeps what is known about keys up to date. */
+/** Periodically reloads the keys file and recounts the messages for quotas. */
 class KeysJobs {
 
-    /** Less than for other background work, because a key may not send until its messages are counted again. */
+    /** Lower than for other background work, because a key over its quota cannot send until the next count. */
     private static final int COUNT_PAUSE_FACTOR = 2;
 
     private final KeysFile file;

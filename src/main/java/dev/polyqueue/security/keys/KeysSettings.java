@@ -12,8 +12,8 @@ import org.springframework.core.env.Environment;
 /**
  * The setting {@code polyqueue.keys-file}.
  *
- * @param keysFile a YAML file with the keys of callers, what they may do, and the users of the console. If it is set, every
- *     request needs a key or a login, except to APIs that the file declares open. Changes to it apply within seconds
+ * @param keysFile a YAML file with API keys, their permissions, and the console's users. If it is set, every request
+ *     needs a key or a login, except to APIs that the file declares open. Changes to it apply within seconds
  */
 @ConfigurationProperties(KeysSettings.PREFIX)
 public record KeysSettings(@Nullable String keysFile) {
@@ -28,11 +28,13 @@ public record KeysSettings(@Nullable String keysFile) {
         return Binder.get(environment).bindOrCreate(PREFIX, KeysSettings.class);
     }
 
-    static InvalidSettingException bad(String reason) {
+    static InvalidSettingException invalidKeysFile(String reason) {
         return new InvalidSettingException("polyqueue.keys-file " + reason);
     }
 
-    /** Whether a keys file, a key or a provider of OpenID Connect is configured, so that every request needs a caller. */
+    /**
+     * Whether a keys file, a key or an OpenID Connect provider is configured, so that requests must be authenticated.
+     */
     public static boolean isSecured(Environment environment) {
         return of(environment).keysFile() != null
                 || isAnySetBelow("spring.security.oauth2.client", environment)
@@ -41,10 +43,11 @@ public record KeysSettings(@Nullable String keysFile) {
                         .anyMatch(list -> isAnySetBelow(list, environment));
     }
 
-    /** Whoever sets Spring Boot's default user expects a login, and must not get an open server. */
+    /** Refuses Spring Boot's default user. Someone who sets it expects a login, and must not get an open server. */
     static void refuseDefaultUser(Environment environment) {
         if (isAnySetBelow("spring.security.user", environment)) {
-            throw new InvalidSettingException("spring.security.user is not supported. List users in the file polyqueue.keys-file");
+            throw new InvalidSettingException(
+                    "spring.security.user is not supported. List users in the file polyqueue.keys-file");
         }
     }
 

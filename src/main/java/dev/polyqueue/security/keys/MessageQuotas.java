@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** Counts the messages in the queues of those keys that may store only a number of them. */
+/** Counts the stored messages of the keys that have a message quota. */
 final class MessageQuotas {
 
     private final KeysFile keys;
@@ -23,7 +23,7 @@ final class MessageQuotas {
         this.names = names;
     }
 
-    /** Counts again. To be called about once a second. May block for the database. */
+    /** Recounts the messages. Called about once a second; may block on the database. */
     public void refresh() {
         List<Depth> all = null;
         for (Keys<?> api : keys.apis()) {
@@ -37,7 +37,7 @@ final class MessageQuotas {
                         .filter(depth -> depth.key().dialect() == api.format().dialect() && isFor(key, depth.key()))
                         .mapToLong(Depth::total)
                         .sum();
-                key.quota().counted(stored);
+                key.quota().setStoredMessages(stored);
             }
         }
     }

@@ -5,10 +5,13 @@ import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** How much the holder of a key may use. Requests are limited by a token bucket that holds the requests of one second. */
+/**
+ * A key's limits on request rate and stored messages. The rate limit is a token bucket that holds one second's
+ * requests.
+ */
 final class Quota {
 
-    /** The most that Bucket4j accepts: a token each nanosecond. */
+    /** The highest rate that Bucket4j accepts: one token per nanosecond. */
     private static final int MAX_RATE = 1_000_000_000;
 
     private final int requestsPerSecond;
@@ -17,8 +20,8 @@ final class Quota {
     private volatile long messages;
 
     /**
-     * @param requestsPerSecond null for any number
-     * @param maxMessages the number of messages in the queues of the key from which on it may send no more; null for any number
+     * @param requestsPerSecond null for no limit
+     * @param maxMessages sends are refused once the key's queues hold this many messages; null for no limit
      */
     Quota(@Nullable Integer requestsPerSecond, @Nullable Integer maxMessages) {
         this(requestsPerSecond, maxMessages, TimeMeter.SYSTEM_NANOTIME);
@@ -45,16 +48,16 @@ final class Quota {
     /**
      * Counts a request.
      *
-     * @param sends whether it sends messages
+     * @param sends whether the request sends messages
      * @return why the request exceeds the quota, or null if it does not
      */
     @Nullable
     String use(boolean sends) {
         if (requests != null && !requests.tryConsume(1)) {
-            return "may make " + requestsPerSecond + " requests a second";
+            return "is limited to " + requestsPerSecond + " requests per second";
         }
         return sends && messages >= maxMessages
-                ? "may store " + maxMessages + " messages, and " + messages + " are in its queues"
+                ? "is limited to " + maxMessages + " stored messages, and " + messages + " are in its queues"
                 : null;
     }
 
@@ -62,8 +65,8 @@ final class Quota {
         return maxMessages < Long.MAX_VALUE;
     }
 
-    /** Takes over the number of messages in the queues of the key. */
-    void counted(long stored) {
+    /** Records the current number of messages in the key's queues. */
+    void setStoredMessages(long stored) {
         messages = stored;
     }
 }

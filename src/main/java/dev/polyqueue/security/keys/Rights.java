@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.PatternMatchUtils;
 
 /**
- * What the holder of a key may do. In all patterns, {@code *} stands for any characters.
+ * The actions and queues that a key may use. In all patterns, {@code *} matches any characters.
  *
- * @param actions patterns for the names of actions, whatever their case
- * @param queues patterns for the names of queues and topics
+ * @param actions case-insensitive patterns for action names
+ * @param queues patterns for queue and topic names
  */
 public record Rights(List<String> actions, List<String> queues) {
 
@@ -43,17 +43,17 @@ public record Rights(List<String> actions, List<String> queues) {
         return false;
     }
 
-    /** Whether there are queues that the holder may not use. */
+    /** Whether the key is limited to certain queues. */
     public boolean restrictsQueues() {
         return !queues.contains("*");
     }
 
     /**
-     * Returns the queues or topics of a listing that the holder may use.
+     * Returns a page of the queues or topics that the key may use, reading further pages until it is full.
      *
-     * @param after the name after which the listing begins, or null
+     * @param after the name after which the page begins, or null
      * @param limit the maximum number of items
-     * @param list returns up to a number of items that follow a name, sorted by name
+     * @param list returns an unfiltered page sorted by name, given {@code after} and {@code limit}
      * @param name returns the name of an item
      */
     public <T> List<T> select(

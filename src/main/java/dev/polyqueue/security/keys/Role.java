@@ -2,7 +2,7 @@ package dev.polyqueue.security.keys;
 
 import java.util.Locale;
 
-/** What a user may do outside the queue APIs. */
+/** A user's role, which applies outside the queue APIs. */
 public enum Role {
 
     /** Reads everything, including messages and metrics, and changes nothing. */

@@ -3,7 +3,7 @@ package dev.polyqueue.security.keys;
 /**
  * A person or program that may use the console, the test tools and the metrics.
  *
- * @param passwordHash in the format of bcrypt
+ * @param passwordHash a bcrypt hash
  */
 public record UserEntry(String name, String passwordHash, Role role) {
 

@@ -21,23 +21,23 @@ public final class Users {
     private static final String PASSWORD_HASH = "passwordHash";
     private static final String ROLE = "role";
 
-    /** HTTP Basic ends a name at a colon, and the audit log at a space. */
+    /** Excludes colons and spaces, which end the name in HTTP Basic and in the audit log. */
     private static final Pattern VALID_NAME = Pattern.compile("[\\p{L}\\p{N}._@+-]{1,128}");
 
-    /** Each step of the cost doubles the time of a check, which at 14 is about a second. */
+    /** Limits the cost to 14, at which a check takes about a second. Each step doubles the time. */
     private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
 
-    private volatile Map<String, UserEntry> inForce = Map.of();
+    private volatile Map<String, UserEntry> current = Map.of();
 
     public Optional<UserEntry> find(String name) {
-        return Optional.ofNullable(inForce.get(name));
+        return Optional.ofNullable(current.get(name));
     }
 
     public int count() {
-        return inForce.size();
+        return current.size();
     }
 
-    /** @return puts the users into force */
+    /** Reads the users from the keys file, and returns an action that activates them. */
     Runnable read(Section file, Problems problems) {
         Map<String, UserEntry> users = new HashMap<>();
         Map<String, Location> locations = new HashMap<>();
@@ -46,12 +46,14 @@ public final class Users {
             if (user != null) {
                 Location first = locations.putIfAbsent(user.name(), item.location());
                 if (first != null) {
-                    problems.add(item.location(), "the user " + user.name() + " is already in line " + first.line());
+                    problems.add(
+                            item.location(),
+                            "the user " + user.name() + " is already declared in line " + first.line());
                 }
                 users.put(user.name(), user);
             }
         }
-        return () -> inForce = Map.copyOf(users);
+        return () -> current = Map.copyOf(users);
     }
 
     private static @Nullable UserEntry user(Section entry, Problems problems) {
@@ -63,8 +65,8 @@ public final class Users {
         if (hash != null && !BCRYPT.matcher(hash).matches()) {
             problems.add(
                     entry.location(PASSWORD_HASH),
-                    "passwordHash must be a bcrypt hash with a cost of at most 14. It is what \"htpasswd -nBC 10 name\""
-                            + " prints after the colon");
+                    "passwordHash must be a bcrypt hash with a cost of at most 14. Run \"htpasswd -nBC 10 name\""
+                            + " and use the part after the colon");
         }
         String roleName = entry.requiredText(ROLE);
         Role role = Stream.of(Role.values())

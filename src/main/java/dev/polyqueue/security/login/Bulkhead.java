@@ -5,7 +5,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Keeps slow work that anybody can ask for from taking the threads and processors that the APIs need. */
+/** Limits slow work that anonymous callers can trigger, so that it cannot starve the APIs of threads and CPU. */
 final class Bulkhead {
 
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
@@ -14,8 +14,8 @@ final class Bulkhead {
     private final Semaphore running;
 
     /**
-     * @param threads how many threads may run the work or wait to
-     * @param parallelism how many of them may run it at the same time
+     * @param threads the maximum number of threads that run the work or wait to run it
+     * @param parallelism the maximum number that run it at the same time
      */
     Bulkhead(int threads, int parallelism) {
         this.admitted = new Semaphore(threads);

@@ -15,7 +15,7 @@ import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.core.user.OAuth2UserAuthority;
 
-/** Gives a user of an OpenID provider the role that a claim names, and refuses the login if it names none. */
+/** Maps an OpenID claim to the user's role, and refuses the login if the claim contains no known role. */
 final class ClaimAuthoritiesMapper implements GrantedAuthoritiesMapper {
 
     static final String NO_ROLE = "no_role";
@@ -47,7 +47,9 @@ final class ClaimAuthoritiesMapper implements GrantedAuthoritiesMapper {
                         + settings.viewerRole());
     }
 
-    /** The whole name comes first, because some providers name claims with URLs, which contain dots. */
+    /**
+     * Looks up a claim by dotted path. The whole name is tried first, because some providers use URLs as claim names.
+     */
     private static @Nullable Object claim(Map<?, ?> claims, String name) {
         int dot = name.indexOf('.');
         if (claims.containsKey(name) || dot < 0) {

@@ -7,7 +7,7 @@ import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Limits how often logins may fail for one key, such as an address or a name. */
+/** Limits the rate of failed logins per key, such as an IP address or a user name. */
 final class FailureLimit {
 
     private static final Duration PERIOD = Duration.ofMinutes(1);
@@ -16,7 +16,7 @@ final class FailureLimit {
 
     private final LoadingCache<String, Bucket> buckets;
 
-    /** @param perMinute how many failures are allowed in a minute, and at once */
+    /** @param perMinute the number of failures allowed per minute, which is also the burst size */
     FailureLimit(int perMinute, TimeMeter time) {
         this.buckets = Caffeine.newBuilder()
                 .maximumSize(MAX_KEYS)
@@ -29,9 +29,9 @@ final class FailureLimit {
     }
 
     /**
-     * Runs an attempt, which counts as failed until it has returned, so that many at once get no further than one after the other.
+     * Runs a login attempt. It counts as failed until it succeeds, so that parallel attempts cannot exceed the limit.
      *
-     * @throws TooManyLoginsException instead, if the key has no failures left
+     * @throws TooManyLoginsException without running the attempt, if the key has reached its limit
      */
     <T> T attempt(String key, Supplier<T> login) {
         Bucket bucket = buckets.get(key.substring(0, Math.min(key.length(), MAX_KEY_LENGTH)));

@@ -7,10 +7,10 @@ import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.userdetails.UserDetails;
 
-/** A user of the keys file, as the entry was when the password was checked. */
+/** A snapshot of a keys file user, taken when the password was checked. */
 record FileUser(UserEntry entry) implements UserDetails {
 
-    /** False if the entry has been removed, or has another password or role. */
+    /** False if the entry has been removed, or its password or role has changed. */
     boolean isStillIn(Users users) {
         return users.find(entry.name()).filter(entry::equals).isPresent();
     }

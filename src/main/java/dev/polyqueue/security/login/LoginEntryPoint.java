@@ -11,7 +11,7 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.DefaultRedirectStrategy;
 
-/** Answers a request without a valid caller: leads people to the login page, and asks programs for HTTP Basic. */
+/** Handles unauthenticated requests: redirects browsers to the login page, and challenges programs for HTTP Basic. */
 final class LoginEntryPoint implements AuthenticationEntryPoint {
 
     private final boolean hasLoginPage;
@@ -33,7 +33,8 @@ final class LoginEntryPoint implements AuthenticationEntryPoint {
             new DefaultRedirectStrategy().sendRedirect(request, response, LoginPaths.PAGE);
             return;
         }
-        if (!hasLoginPage || !isFromScript(request)) { // for which a browser would open a dialog of its own
+        if (!hasLoginPage || !isFromScript(request)) { // Not for a page's scripts, because the browser would open its
+            // own login dialog
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Polyqueue\", charset=\"UTF-8\"");
         }
         Problem report = failure instanceof BadCredentialsException
@@ -42,7 +43,10 @@ final class LoginEntryPoint implements AuthenticationEntryPoint {
         report.writeTo(response);
     }
 
-    /** Java's {@code HttpURLConnection} accepts HTML too, but names no language. */
+    /**
+     * Whether a browser is opening a page. Java's {@code HttpURLConnection} accepts HTML too, but sends no
+     * {@code Accept-Language}.
+     */
     private static boolean opensPage(HttpServletRequest request) {
         String accept = request.getHeader(HttpHeaders.ACCEPT);
         return request.getMethod().equals("GET")
@@ -51,7 +55,10 @@ final class LoginEntryPoint implements AuthenticationEntryPoint {
                 && request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) != null;
     }
 
-    /** Browsers send {@code Sec-Fetch-Site} only over HTTPS and to localhost, so the console sends a header of its own. */
+    /**
+     * Browsers send {@code Sec-Fetch-Site} only over HTTPS and to localhost, so the console sends
+     * {@code X-Requested-With}.
+     */
     private static boolean isFromScript(HttpServletRequest request) {
         return request.getHeader("X-Requested-With") != null || request.getHeader("Sec-Fetch-Site") != null;
     }

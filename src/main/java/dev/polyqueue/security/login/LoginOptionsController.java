@@ -11,7 +11,7 @@ import org.springframework.security.oauth2.client.registration.InMemoryClientReg
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells the login page what to offer. */
+/** Tells the login page which login methods to offer. */
 @Hidden
 @RestController
 @ConditionalOnSecured
@@ -28,7 +28,7 @@ class LoginOptionsController {
         providers.sort(Comparator.comparing(Provider::name));
     }
 
-    /** @param id the ID of its client registration */
+    /** @param id the provider's client registration ID */
     record Provider(String id, String name) {}
 
     /** @param passwords whether there are users with a password */

@@ -1,6 +1,6 @@
 package dev.polyqueue.security.login;
 
-/** The paths of the login. They are below the console's, because any other path may name an SQS queue. */
+/** The login paths. They are under {@code /console}, because any other path could name an SQS queue. */
 public final class LoginPaths {
 
     public static final String PAGE = "/console/login.html";
@@ -8,13 +8,13 @@ public final class LoginPaths {
     /** Takes the form with {@code username} and {@code password}. */
     public static final String PASSWORD = "/console/login";
 
-    /** Tells the page which ways to log in there are. */
+    /** Returns the available login methods. */
     public static final String OPTIONS = "/console/login/options";
 
-    /** Followed by the ID of a client registration, leads to that OpenID provider. */
+    /** {@code AUTHORIZATION/<registration ID>} redirects to that OpenID provider. */
     public static final String AUTHORIZATION = "/console/login/oauth2/authorization";
 
-    /** Followed by the ID of a client registration, is where its provider sends the browser back. */
+    /** {@code CALLBACK/<registration ID>} is where the provider sends the browser back to. */
     public static final String CALLBACK = "/console/login/oauth2/code";
 
     public static final String LOGOUT = "/console/logout";

@@ -21,7 +21,7 @@ import org.springframework.security.web.servlet.util.matcher.PathPatternRequestM
 import org.springframework.security.web.util.matcher.RequestMatcher;
 import org.springframework.stereotype.Component;
 
-/** Adds the ways to log in to a filter chain. Without a console, there is only HTTP Basic, and no session. */
+/** Adds the login methods to a filter chain. Without a console, there is only HTTP Basic, and no session. */
 @Component
 @ConditionalOnSecured
 @EnableConfigurationProperties(OidcSettings.class)
@@ -37,7 +37,9 @@ public class Logins {
     private final ApplicationEventPublisher events;
     private final boolean hasConsole;
 
-    /** How many of the web server's threads may be busy with passwords, and how many with OpenID providers. */
+    /**
+     * The number of web server threads that password checks may occupy. Calls to OpenID providers have the same limit.
+     */
     private final int threads;
 
     Logins(
@@ -72,7 +74,9 @@ public class Logins {
         }
     }
 
-    /** The pages send the form and the logout with {@code fetch}, so these are answered with a status instead of a redirect. */
+    /**
+     * The pages submit the login form and the logout with {@code fetch}, so both get a status instead of a redirect.
+     */
     private void configureSessions(HttpSecurity http, LoginEntryPoint entryPoint) {
         SessionLimit sessions = sessionLimit.getObject();
         http.formLogin(form -> form.loginPage(LoginPaths.PAGE)
@@ -90,7 +94,10 @@ public class Logins {
                 new OidcLogin(providers, oidc, new Bulkhead(threads, threads), events).configure(login, sessions)));
     }
 
-    /** Changes that use a session or begin one. Programs, which send their password every time, need no token. */
+    /**
+     * Requires a CSRF token for changes that use or create a session. Programs send their password every time, so they
+     * need none.
+     */
     private static boolean needsCsrfToken(HttpServletRequest request) {
         return CsrfFilter.DEFAULT_CSRF_MATCHER.matches(request)
                 && (request.getSession(false) != null || PASSWORD_LOGIN.matches(request));

@@ -29,7 +29,7 @@ import org.springframework.security.web.RedirectStrategy;
 import org.springframework.util.CollectionUtils;
 import org.springframework.web.client.RestClient;
 
-/** The login with the OpenID providers in {@code spring.security.oauth2.client}. */
+/** Configures the login through the OpenID providers in {@code spring.security.oauth2.client}. */
 final class OidcLogin {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -39,7 +39,7 @@ final class OidcLogin {
     private final Bulkhead calls;
     private final ApplicationEventPublisher events;
 
-    /** Anybody can make such a login fail, and must not fill the log that way. */
+    /** Limits the rate of failure events, because anybody can cause failed logins and could fill the log with them. */
     private final Bucket failureEvents = Bucket.builder()
             .withNanosecondPrecision()
             .addLimit(limit -> limit.capacity(60).refillGreedy(60, Duration.ofMinutes(1)))
@@ -80,7 +80,10 @@ final class OidcLogin {
                 });
     }
 
-    /** Leaves the path of an unknown provider to Spring MVC, which does not find it. Spring Security would log it as a failure. */
+    /**
+     * Passes requests for an unknown provider on to Spring MVC, which returns 404. Spring Security would log them as
+     * failures.
+     */
     private OAuth2AuthorizationRequestResolver resolver() {
         OAuth2AuthorizationRequestResolver known =
                 new DefaultOAuth2AuthorizationRequestResolver(this::find, LoginPaths.AUTHORIZATION);
@@ -107,7 +110,7 @@ final class OidcLogin {
                 : failure.getClass().getSimpleName();
     }
 
-    /** Completes a registration with this server's callback, and with the scopes of OpenID Connect if it names none. */
+    /** Fills in a registration's defaults: this server's callback URL and the OpenID Connect scopes. */
     private @Nullable ClientRegistration find(String id) {
         ClientRegistration given = registrations.findByRegistrationId(id);
         if (given == null) {
@@ -123,7 +126,7 @@ final class OidcLogin {
         return complete.build();
     }
 
-    /** Anybody can make the server ask a provider for a token, so that call has a deadline and few threads. */
+    /** Anybody can make the server request a token from a provider, so that call has timeouts and a thread limit. */
     private OAuth2AccessTokenResponseClient<OAuth2AuthorizationCodeGrantRequest> tokenClient() {
         SimpleClientHttpRequestFactory connections = new SimpleClientHttpRequestFactory();
         connections.setConnectTimeout(TIMEOUT);

@@ -1,9 +1,9 @@
 package dev.polyqueue.security.login;
 
 /**
- * Published if a login with an OpenID provider has failed, for which Spring Security has no event.
+ * Published when an OpenID login fails, for which Spring Security has no event.
  *
- * @param address the IP address of the browser
- * @param reason an error code of OAuth 2, or {@code no_role}. The browser may have chosen it
+ * @param address the browser's IP address
+ * @param reason an OAuth 2 error code, or {@code no_role}; untrusted, because the browser can set it
  */
 public record OidcLoginFailedEvent(String address, String reason) {}

@@ -18,14 +18,14 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.authentication.WebAuthenticationDetails;
 
 /**
- * Checks the passwords of the users in the keys file, and throttles guessing. Programs send their password with every request, so a
- * correct one is remembered for some minutes instead of being hashed again.
+ * Checks the passwords of the users in the keys file, and throttles guessing. Programs send their password with every
+ * request, so a correct one is cached for a few minutes instead of being hashed again.
  */
 final class PasswordAuthenticationProvider implements AuthenticationProvider {
 
     static final int FAILURES_PER_ADDRESS = 20;
 
-    /** More than one address may have, so that it cannot lock a user out. */
+    /** Higher than the limit per address, so that a single address cannot lock a user out. */
     static final int FAILURES_PER_NAME = 60;
 
     private final Users users;
@@ -55,8 +55,8 @@ final class PasswordAuthenticationProvider implements AuthenticationProvider {
     }
 
     /**
-     * A throttled address is refused even with a remembered password, and a password is remembered only for its address. Otherwise,
-     * the difference between success and refusal would let an attacker guess without limit.
+     * A throttled address is refused even with a cached password, and a password is cached only for the address that
+     * sent it. Otherwise, an attacker could test unlimited guesses against the cache.
      */
     @Override
     public Authentication authenticate(Authentication login) {
@@ -74,7 +74,7 @@ final class PasswordAuthenticationProvider implements AuthenticationProvider {
         return Optional.ofNullable(verified.getIfPresent(fingerprint)).filter(user -> user.isStillIn(users));
     }
 
-    /** Asks the cache again, because another request of the same program may have been verified during the wait. */
+    /** Checks the cache again, because a concurrent request may have verified the same password during the wait. */
     private FileUser verify(Authentication login, String fingerprint) {
         return hashing.run(() -> remembered(fingerprint).orElseGet(() -> {
             FileUser user =

@@ -17,15 +17,18 @@ import org.springframework.security.oauth2.core.endpoint.OAuth2ParameterNames;
 import org.springframework.web.util.WebUtils;
 
 /**
- * Remembers the logins that have gone to an OpenID provider, each for the browser with a cookie. Spring's repository would create a
- * session for each, and anybody could fill the memory with those.
+ * Stores the OpenID logins in progress in a bounded cache, keyed by a cookie. Spring's repository would create a
+ * session for each, which would let anybody fill the heap.
  */
 final class PendingAuthorizationRequests implements AuthorizationRequestRepository<OAuth2AuthorizationRequest> {
 
     private static final String COOKIE = "POLYQUEUE_LOGIN";
     private static final Duration LIFETIME = Duration.ofMinutes(10);
 
-    /** Of their URLs, which contain the header {@code Host}. Enough for some thousand logins. */
+    /**
+     * Bounds the total length of the cached URLs, which contain the caller's {@code Host} header. Enough for a few
+     * thousand logins.
+     */
     private static final int MAX_CHARACTERS = 1_000_000;
 
     private final Cache<String, OAuth2AuthorizationRequest> pending = Caffeine.newBuilder()

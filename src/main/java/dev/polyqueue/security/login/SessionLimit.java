@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * Bounds the memory that sessions take. Only a login creates one, and ends the oldest if there are too many. Spring's own limit
- * merely marks such a session, which stays in memory until it times out.
+ * Limits the number of sessions, and so their memory. Only a login creates a session, and it invalidates the oldest one
+ * if there are too many. Spring's own limit merely marks such a session, which stays in memory until it times out.
  */
 @Component
 @ConditionalOnSecured
@@ -22,14 +22,17 @@ final class SessionLimit implements HttpSessionListener {
     static final int PER_USER = 20;
     static final int TOTAL = 2_000;
 
-    /** The names of the users, oldest session first. */
+    /** The user name of each session, oldest session first. */
     private final Map<HttpSession, String> sessions = new LinkedHashMap<>();
 
     void loggedIn(String user, HttpSession session) {
         add(user, session).ifPresent(SessionLimit::end);
     }
 
-    /** Returns the session that is one too many. It is ended outside the lock, because the container then calls back with its own. */
+    /**
+     * Adds a session and returns the one to evict, if any. The caller invalidates it outside this lock, because the
+     * container calls back while holding its own lock.
+     */
     private synchronized Optional<HttpSession> add(String user, HttpSession session) {
         sessions.remove(session);
         sessions.put(session, user);
@@ -51,7 +54,7 @@ final class SessionLimit implements HttpSessionListener {
         try {
             session.invalidate();
         } catch (IllegalStateException ended) {
-            // by another request, or by its timeout
+            // already ended by another request or by its timeout
         }
     }
 

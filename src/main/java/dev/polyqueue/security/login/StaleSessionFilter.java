@@ -13,10 +13,13 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Ends a session before its request is served, if the entry of its user has changed or the login is too long ago. */
+/** Invalidates a session before its request is served if the user's entry has changed or the login is too old. */
 final class StaleSessionFilter extends OncePerRequestFilter {
 
-    /** An open console never lets its session time out, and an OpenID provider is asked only at a login. */
+    /**
+     * Forces a new login, because an open console keeps its session alive and an OpenID provider is consulted only at
+     * login.
+     */
     static final Duration MAX_AGE = Duration.ofHours(12);
 
     private final Users users;

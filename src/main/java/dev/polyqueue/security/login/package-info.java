@@ -1,6 +1,6 @@
 /**
- * How users prove who they are on a secured server: people with a password or OpenID Connect and then a session, programs with
- * HTTP Basic. Nothing here is a bean on a server that trusts everyone.
+ * Authenticates users on a secured server. People log in with a password or OpenID Connect and get a session; programs
+ * use HTTP Basic. An open server has none of these beans.
  */
 @NullMarked
 package dev.polyqueue.security.login;

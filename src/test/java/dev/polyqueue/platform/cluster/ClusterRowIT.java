@@ -24,15 +24,17 @@ class ClusterRowIT {
         try (Connection connection = TestServer.shared().database().connect()) {
             connection.setAutoCommit(false);
             SingleConnectionDataSource database = new SingleConnectionDataSource(connection, true);
-            int known = ClusterRow.join(JdbcClient.create(database)).node();
-            assertThat(ClusterRow.join(JdbcClient.create(database)).node()).isEqualTo(known + 1);
+            int known = ClusterRow.join(JdbcClient.create(database)).serverNumber();
+            assertThat(ClusterRow.join(JdbcClient.create(database)).serverNumber())
+                    .isEqualTo(known + 1);
 
             JdbcClient.create(database)
                     .sql("UPDATE cluster SET next_node = ?, server_started = server_started - interval '1 day'")
                     .param(known)
                     .update();
 
-            assertThat(ClusterRow.join(JdbcClient.create(database)).node()).isGreaterThan(known + 1);
+            assertThat(ClusterRow.join(JdbcClient.create(database)).serverNumber())
+                    .isGreaterThan(known + 1);
             connection.rollback();
         }
     }

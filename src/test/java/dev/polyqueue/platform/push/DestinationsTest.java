@@ -92,7 +92,7 @@ class DestinationsTest {
     })
     void allowedPushHostsMayBeNamesOrWildcards(String host, String name, boolean expected) throws UnknownHostException {
         InetAddress elsewhere = InetAddress.getByName("8.8.8.8");
-        assertThat(Destinations.of(List.of("10.1.2.3", name), true).allow(host, elsewhere))
+        assertThat(Destinations.of(List.of("10.1.2.3", name), true).allows(host, elsewhere))
                 .isEqualTo(expected);
     }
 
@@ -106,7 +106,7 @@ class DestinationsTest {
 
     private static boolean allowed(String address, String... hosts) {
         try {
-            return Destinations.of(Arrays.asList(hosts), true).allow("some.name", InetAddress.getByName(address));
+            return Destinations.of(Arrays.asList(hosts), true).allows("some.name", InetAddress.getByName(address));
         } catch (UnknownHostException e) {
             throw new AssertionError(e);
         }

@@ -76,7 +76,7 @@ class SettingsTest {
     void anyOtherUnknownVariableIsAWarning(String variable) {
         assertThat(SETTINGS.check(variables(Map.of(variable, "secret", "MY_QUEUE_PORT", "1"))))
                 .containsExactly("Ignoring the environment variable " + variable
-                        + ", which is no setting. --help lists all settings.");
+                        + ", which is not a setting. --help lists all settings.");
     }
 
     @ParameterizedTest

@@ -101,10 +101,10 @@ class KeysFileIT {
                 "sqs: [{id: A}]|:1:7: a key requires either secret or secretFile",
                 "sqs: [{secret: hush}]|:1:7: a key requires the key id",
                 "sqs: [{id: A, secret: hush, account: 12}]|:1:38: account must be 12 digits",
-                "sqs: [{id: A, secret: hush, actions: [Sned*]}]|:1:38: no action of SQS matches \"Sned*\". They are AddPermission,",
+                "sqs: [{id: A, secret: hush, actions: [Sned*]}]|:1:38: no action of SQS matches \"Sned*\". The actions are AddPermission,",
                 "sqs: [{id: A, secret: hush, queues: x}]|:1:37: queues must be a list, not a single value",
-                "sqs: [{id: A, secret: hush}, {id: A, secret: hush}]|:1:30: the key A is already in line 1",
-                "sqs: [{id: A, secret: *hush}]|:1:23: not valid YAML: put texts with special characters in quotation marks",
+                "sqs: [{id: A, secret: hush}, {id: A, secret: hush}]|:1:30: the key A is already declared in line 1",
+                "sqs: [{id: A, secret: *hush}]|:1:23: not valid YAML: put values with special characters in quotation marks",
                 "sqs: [hush]|:1:7: a key must be a mapping, not a single value",
                 "sqs: {A: hush}|:1:6: sqs must be a list, not a mapping",
                 "sqs: [{id: A, secretFile: none}]|:1:27: there is no readable file none",
@@ -243,7 +243,7 @@ class KeysFileIT {
     @Test
     void everyActionOfEachApiCanBeAllowed() {
         assertThat(formats).allSatisfy(format -> {
-            List<String> actions = new ArrayList<>(actionsOf(format.section() + "Description"));
+            List<String> actions = new ArrayList<>(actionsOf(format.section() + "QueueAdminAdapter"));
             if (format.section().equals("sqs")) { // one key signs for all of AWS
                 actions.addAll(actionsOf("snsActionCatalog"));
                 actions.remove("GetCallerIdentity"); // needs no right

@@ -708,7 +708,8 @@ class RightsIT {
                 QueueAdminClient slowOci = oci("slow")) {
             SqsException sqs = firstFailure(SqsException.class, slow::listQueues);
             assertThat(sqs.awsErrorDetails().errorCode()).isEqualTo("RequestThrottled");
-            assertThat(sqs.awsErrorDetails().errorMessage()).contains("The key SLOW may make 1 requests a second");
+            assertThat(sqs.awsErrorDetails().errorMessage())
+                    .contains("The key SLOW is limited to 1 requests per second");
 
             BmcException oci = firstFailure(BmcException.class, () -> list(slowOci));
             assertThat(oci.getServiceCode()).isEqualTo("TooManyRequests");
@@ -740,7 +741,7 @@ class RightsIT {
 
             await().untilAsserted(() -> assertThat(catchThrowableOfType(SqsException.class, () -> send(small, queue)))
                     .isNotNull()
-                    .hasMessageContaining("The key SMALL may store 2 messages, and "));
+                    .hasMessageContaining("The key SMALL is limited to 2 stored messages, and "));
             small.purgeQueue(request -> request.queueUrl(queue));
             await().ignoreExceptions().untilAsserted(() -> send(small, queue));
         }
@@ -759,7 +760,7 @@ class RightsIT {
             publish(herald, topic);
 
             await().untilAsserted(() -> assertThatThrownBy(() -> publish(herald, topic))
-                    .hasMessageContaining("The key HERALD may store 2 messages, and "));
+                    .hasMessageContaining("The key HERALD is limited to 2 stored messages, and "));
         }
     }
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Passes the account of a test class from {@link PolyqueueTestListener} to {@link PolyqueueExtension}. Quarkus loads
- * the extension with a class loader of its own, so the two share no static fields and use a system property instead.
+ * Passes a test class's account from {@link PolyqueueTestListener} to {@link PolyqueueExtension} through a system
+ * property. A static field would not work, because Quarkus loads the extension with a separate class loader.
  */
 final class AccountHandover {
 
@@ -18,12 +18,12 @@ final class AccountHandover {
 
     private AccountHandover() {}
 
-    /** Leaves out the login of the server, because test reports list the system properties. */
+    /** Omits the server's credentials, because test reports list the system properties. */
     static void offer(String classId, Polyqueue account) {
         put(classId, Map.of("endpoint", account.endpoint().toString(), "details", account.details()));
     }
 
-    /** JUnit only logs the exceptions of a listener, so the extension has to fail the class. */
+    /** Passes on a failure so that the extension can fail the class. JUnit only logs a listener's exceptions. */
     static void offerFailure(String classId, RuntimeException failure) {
         put(classId, Map.of("failure", failure.toString()));
     }

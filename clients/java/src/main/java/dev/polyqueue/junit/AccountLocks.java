@@ -35,7 +35,7 @@ final class AccountLocks implements ResourceLocksProvider {
             // Classes can share a context only if their annotations are equal
             case SPRING_CONTEXT -> locks.add(new Lock(PREFIX + "spring." + annotation.hashCode()));
             case CLASS -> locks.add(new Lock(PREFIX + testClass.getName()));
-            case QUARKUS_APPLICATION -> {} // always has the lock of the system properties
+            case QUARKUS_APPLICATION -> {} // already holds the system properties lock
             case TEST -> {}
         }
         return locks;

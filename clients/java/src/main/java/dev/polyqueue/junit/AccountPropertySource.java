@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.PropertySource;
 
 /**
- * The account as Spring properties, to which a test can point the application's own:
- * {@code billing.endpoint=${polyqueue.endpoint}}. Values are computed when they are asked for.
+ * Exposes the account as Spring properties that the application's own can refer to, as in {@code
+ * billing.endpoint=${polyqueue.endpoint}}. Values are computed on demand.
  */
 final class AccountPropertySource extends PropertySource<Polyqueue> {
 

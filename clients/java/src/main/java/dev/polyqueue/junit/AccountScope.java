@@ -10,7 +10,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
-/** What an account belongs to. See {@link Account}. */
+/** The lifetime of an account. See {@link Account}. */
 enum AccountScope {
     TEST,
     CLASS,
@@ -32,7 +32,7 @@ enum AccountScope {
         return classes.stream().flatMap(each -> annotation(each).stream()).findFirst();
     }
 
-    /** Also finds the annotation of a class that Quarkus has loaded, together with its own copy of this library. */
+    /** Also works for a class loaded by Quarkus, which has its own copy of the annotation type. */
     static Optional<PolyqueueTest> annotation(Class<?> testClass) {
         try {
             Class<? extends Annotation> type = Class.forName(

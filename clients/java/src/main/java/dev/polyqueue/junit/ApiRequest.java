@@ -5,17 +5,17 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to one of the queue APIs, as the server's journal has it.
+ * A request to one of the queue APIs, as recorded in the server's journal.
  *
- * @param action as its API calls it, such as {@code DeleteMessageBatch}
- * @param queue null if the request concerns none
- * @param topic null if the request concerns none
+ * @param action the API's name for the action, such as {@code DeleteMessageBatch}
+ * @param queue the queue's name; null if the request is not for a queue
+ * @param topic the topic's name; null if the request is not for a topic
  * @param status the HTTP status; 0 if the connection was dropped
- * @param outcome {@code succeeded}, {@code failed} (also if only some entries have) or {@code dropped}
- * @param error the error code of the API, if the request has failed
- * @param fault the {@linkplain Fault#id ID} of the fault that has hit the request
- * @param entries how many entries the batch had, or how many messages were received
- * @param failedEntries how many entries of the batch have failed
+ * @param outcome {@code succeeded}, {@code failed} (even if only some batch entries failed) or {@code dropped}
+ * @param error the API's error code, if the request failed
+ * @param fault the {@linkplain Fault#id ID} of the fault that hit the request, if any
+ * @param entries the number of batch entries, or of messages received
+ * @param failedEntries the number of batch entries that failed
  */
 public record ApiRequest(
         Instant time,

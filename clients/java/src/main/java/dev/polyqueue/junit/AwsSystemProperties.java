@@ -11,23 +11,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Points clients of SQS, SNS and STS that are built with defaults at an account. Other services keep their endpoints
- * and get only the dummy keys.
+ * Points SQS, SNS and STS clients with default configuration at an account. Other services keep their endpoints and get
+ * only the dummy keys.
  *
- * <p>Applications keep their accounts while other tests run, so the properties are those of the account that was
- * selected last and still exists. While only unrelated tests run, the user's own values are back in place.
+ * <p>Several accounts can exist at once, because an application keeps its account while other tests run. The properties
+ * describe the most recently selected account that still exists. While only unrelated tests are running, the user's own
+ * values are restored.
  */
 final class AwsSystemProperties {
 
     private static final List<String> ENDPOINTS =
             List.of("aws.endpointUrlSqs", "aws.endpointUrlSns", "aws.endpointUrlSts");
 
-    /** No such host can exist, and the SDK's error quotes the advice in its name. */
+    /** An unresolvable host whose name is advice, because the SDK's error message quotes it. */
     private static final String NO_ACCOUNT = "http://add-a-polyqueue-parameter-to-beforeall.invalid";
 
     private static final String NO_KEY = "polyqueue";
 
-    /** @param values null clears a property */
+    /** @param values the system properties to set; a null value clears the property */
     private record Selection(Object owner, Map<String, @Nullable String> values) {}
 
     private record Replacement(
@@ -40,7 +41,7 @@ final class AwsSystemProperties {
 
     private AwsSystemProperties() {}
 
-    /** @param frameworkProperties more properties to set with those of the SDK */
+    /** @param frameworkProperties additional properties to set along with the SDK's */
     static void select(Polyqueue account, Map<String, String> frameworkProperties) {
         Map<String, @Nullable String> values =
                 values(account.endpoint().toString(), account.accessKeyId(), account.secretAccessKey());
@@ -77,7 +78,9 @@ final class AwsSystemProperties {
         }
     }
 
-    /** @param redirected whether the test or class needs the selection, or else the user's own values */
+    /**
+     * @param redirected true if the test or class needs the selected account, false if it needs the user's own values
+     */
     static synchronized void testStarted(Object test, boolean redirected) {
         (redirected ? redirectedTests : unrelatedTests).add(test);
         update();

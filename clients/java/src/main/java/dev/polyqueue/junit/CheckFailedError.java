@@ -1,6 +1,6 @@
 package dev.polyqueue.junit;
 
-/** A check that has failed. The text is the server's, and already ends with the latest requests. */
+/** A failed check. The message comes from the server and already lists the latest requests. */
 final class CheckFailedError extends AssertionError {
 
     private static final long serialVersionUID = 1;

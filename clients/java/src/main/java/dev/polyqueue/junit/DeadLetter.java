@@ -3,7 +3,7 @@ package dev.polyqueue.junit;
 /**
  * The result of {@link Polyqueue#advanceUntilDeadLettered(String)}.
  *
- * @param deliveries how often the message was received
- * @param event its move to the dead-letter queue
+ * @param deliveries the number of times the message was received
+ * @param event the event of its move to the dead-letter queue
  */
 public record DeadLetter(int deliveries, MessageEvent event) {}

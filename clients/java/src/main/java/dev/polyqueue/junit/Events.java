@@ -5,11 +5,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Describes events for {@link Polyqueue#expect(Events)}, {@link Polyqueue#expectNone(Events)} and
+ * Selects events for {@link Polyqueue#expect(Events)}, {@link Polyqueue#expectNone(Events)} and
  * {@link Polyqueue#events(Events)}, such as {@code sent("invoices").field("orderId", "42").exactly(1)}. Immutable.
  *
- * <p>A queue is given by its name or OCID. The dead-letter queue of an OCI queue {@code orders} is {@code orders-dlq}.
- * Bodies match as they are, inside Base64, and inside envelopes such as those of SNS and CloudEvents.
+ * <p>A queue is identified by its name or OCID. The dead-letter queue of an OCI queue {@code orders} is
+ * {@code orders-dlq}. Body criteria match the raw body, and also look inside Base64 and envelopes such as those of SNS
+ * and CloudEvents.
  */
 public final class Events {
 
@@ -29,12 +30,12 @@ public final class Events {
         return anyEvent().with("queue", queue);
     }
 
-    /** All events of a topic of SNS or MNS. */
+    /** All events of an SNS or MNS topic. */
     public static Events inTopic(String topic) {
         return anyEvent().with("topic", topic);
     }
 
-    /** A message has arrived in the queue, from a sender or as a dead letter. */
+    /** A message arrived in the queue, from a sender or as a dead letter. */
     public static Events sent(String queue) {
         return inQueue(queue).type("sent");
     }
@@ -44,7 +45,7 @@ public final class Events {
         return inQueue(queue).type("received");
     }
 
-    /** A consumer has deleted a message. */
+    /** A consumer deleted a message. */
     public static Events deleted(String queue) {
         return inQueue(queue).type("deleted");
     }
@@ -59,7 +60,7 @@ public final class Events {
         return inQueue(queue).type("redriven");
     }
 
-    /** The retention period of a message has ended. */
+    /** A message's retention period ended. */
     public static Events expired(String queue) {
         return inQueue(queue).type("expired");
     }
@@ -69,22 +70,24 @@ public final class Events {
         return inQueue(queue).type("purged");
     }
 
-    /** A consumer has extended the visibility timeout of a message. */
+    /** A consumer extended a message's visibility timeout. */
     public static Events extended(String queue) {
         return inQueue(queue).type("extended");
     }
 
-    /** A consumer has made a message visible again. */
+    /** A consumer made a message visible again. */
     public static Events released(String queue) {
         return inQueue(queue).type("released");
     }
 
-    /** A message was sent again and ignored as a duplicate. For a FIFO topic, use {@link #inTopic} and {@link #type}. */
+    /**
+     * A message was sent again and ignored as a duplicate. For a FIFO topic, use {@link #inTopic} and {@link #type}.
+     */
     public static Events deduplicated(String queue) {
         return inQueue(queue).type("deduplicated");
     }
 
-    /** A message was sent that the filter of no consumer group selects. */
+    /** A message was sent that matched no consumer group's filter. */
     public static Events dropped(String queue) {
         return inQueue(queue).type("dropped");
     }
@@ -95,8 +98,8 @@ public final class Events {
     }
 
     /**
-     * Subscriptions of the topic did not get a message, because their filter does not select it or they are not
-     * confirmed. A message has one such event for all of them; name one with {@link #subscription}.
+     * Some of the topic's subscriptions did not get a message, because their filter does not match or they are not
+     * confirmed. There is one such event per message; use {@link #subscription} to require a particular subscription.
      */
     public static Events skipped(String topic) {
         return inTopic(topic).type("skipped");
@@ -107,17 +110,17 @@ public final class Events {
         return inTopic(topic).type("pushed");
     }
 
-    /** An attempt to push a message has failed. */
+    /** An attempt to push a message failed. */
     public static Events pushFailed(String topic) {
         return inTopic(topic).type("pushFailed");
     }
 
-    /** The last attempt to push a message has failed. */
+    /** The final attempt to push a message failed. */
     public static Events pushAbandoned(String topic) {
         return inTopic(topic).type("pushAbandoned");
     }
 
-    /** An attempt to push a confirmation to a subscriber of the topic has failed. */
+    /** An attempt to push a confirmation to one of the topic's subscribers failed. */
     public static Events confirmationFailed(String topic) {
         return inTopic(topic).type("confirmationFailed");
     }
@@ -132,7 +135,7 @@ public final class Events {
         return with("consumerGroup", name);
     }
 
-    /** The event concerns this subscription of a topic: its name, its ARN, its endpoint or the name of its queue. */
+    /** The event concerns this subscription, given by its name, ARN, endpoint or queue name. */
     public Events subscription(String name) {
         return with("subscription", name);
     }
@@ -158,9 +161,9 @@ public final class Events {
     }
 
     /**
-     * The body is JSON with this value.
+     * The body is JSON and has this value at the path.
      *
-     * @param path such as {@code id} or {@code customer.emails.0}
+     * @param path a dotted path, such as {@code id} or {@code customer.emails.0}
      * @param value a string, number or boolean
      */
     public Events field(String path, Object value) {
@@ -178,14 +181,14 @@ public final class Events {
     }
 
     /**
-     * For {@code expect}: this many events and no more. They are counted once the application has nothing left to do,
-     * but at most {@link #settle} after that many were seen.
+     * For {@code expect}: exactly this many events. Once that many are seen, the check waits for the application to
+     * become idle, for at most {@link #settle}, and counts again.
      */
     public Events exactly(int count) {
         return with("exactly", count);
     }
 
-    /** How long an exact count waits for the application to finish its work. The default is 3 seconds. */
+    /** How long {@link #exactly} waits for the application to become idle. The default is 3 seconds. */
     public Events settle(Duration timeout) {
         return with("settle", timeout);
     }

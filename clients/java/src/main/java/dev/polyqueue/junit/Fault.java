@@ -14,7 +14,7 @@ public final class Fault {
         this.id = id;
     }
 
-    /** What {@link ApiRequest#fault} calls it. */
+    /** The fault's ID, as reported by {@link ApiRequest#fault}. */
     public String id() {
         return id;
     }
@@ -22,18 +22,18 @@ public final class Fault {
     /**
      * Waits until the fault has hit a request and that request has been answered.
      *
-     * @throws AssertionError if it has not within the default timeout
+     * @throws AssertionError if that does not happen within the default timeout
      */
     public void awaitHit() {
         awaitHits(1);
     }
 
-    /** The same as {@link #awaitHit}, for several requests. */
+    /** Like {@link #awaitHit}, but waits for the given number of requests. */
     public void awaitHits(int hits) {
         tools.get("faults/" + id, Map.of("hits", hits, "wait", TestSettings.timeout()));
     }
 
-    /** The same as {@link #awaitHits(int)}, with another timeout. */
+    /** Like {@link #awaitHits(int)}, with a custom timeout. */
     public void awaitHits(int hits, Duration timeout) {
         tools.get("faults/" + id, Map.of("hits", hits, "wait", timeout));
     }

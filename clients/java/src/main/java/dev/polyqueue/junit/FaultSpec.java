@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * Describes a fault for {@link Polyqueue#inject}, such as {@code error("DeleteMessage").queue("orders")}. Immutable.
  *
- * <p>An action is named as in its API, and covers its batch form. A fault hits one request unless {@link #times} or
- * {@link #probability} says otherwise.
+ * <p>An action has the same name as in its API, and also matches its batch form. A fault hits one request unless
+ * {@link #times} or {@link #probability} says otherwise.
  */
 public final class FaultSpec {
 
@@ -17,32 +17,32 @@ public final class FaultSpec {
         this.fields = fields;
     }
 
-    /** Fails a request with an error that the SDKs of its API do not retry. */
+    /** Fails a request with an error that the API's SDKs do not retry. */
     public static FaultSpec error(String action) {
         return of("action", action).with("error", true);
     }
 
-    /** Fails a request with this error code of its API, such as {@code RequestThrottled}. */
+    /** Fails a request with this API error code, such as {@code RequestThrottled}. */
     public static FaultSpec error(String action, String code) {
         return of("action", action).with("error", code);
     }
 
-    /** Lets a request take longer. */
+    /** Delays a request. */
     public static FaultSpec delay(String action, Duration delay) {
         return of("action", action).after(delay);
     }
 
-    /** Closes the connection instead of doing what a request asks for. */
+    /** Closes the connection without executing the request. */
     public static FaultSpec dropRequest(String action) {
         return of("action", action).with("drop", "before");
     }
 
-    /** Does what a request asks for, but closes the connection instead of responding. */
+    /** Executes the request, but closes the connection instead of responding. */
     public static FaultSpec dropResponse(String action) {
         return of("action", action).with("drop", "after-commit");
     }
 
-    /** Delivers the messages of a receive once more, even if they have been deleted by then. */
+    /** Delivers the messages of a receive a second time, even if they have been deleted by then. */
     public static FaultSpec duplicate(String queue) {
         return of("queue", queue).with("duplicate", true);
     }
@@ -72,21 +72,21 @@ public final class FaultSpec {
     }
 
     /**
-     * Hits requests by chance.
+     * Hits requests at random.
      *
-     * @param probability above 0, and at most 1
-     * @param seed the same seed selects the same requests again
+     * @param probability greater than 0 and at most 1
+     * @param seed the random seed; the same seed selects the same requests
      */
     public FaultSpec probability(double probability, long seed) {
         return with("probability", probability).with("seed", seed);
     }
 
-    /** With an error: fails only this many entries at the start of a batch. */
+    /** For an error fault: fails only the first {@code count} entries of a batch. */
     public FaultSpec entries(int count) {
         return with("entries", count);
     }
 
-    /** Delays the error, the closing of the connection or the late delivery, in real time. */
+    /** Delays the error, the dropped connection or the late delivery. The delay is in real time. */
     public FaultSpec after(Duration delay) {
         return with("delay", delay.toString());
     }

@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** The framework that starts the application of a test class. It is recognized by name, since it may be missing. */
+/**
+ * The framework that starts a test class's application. It is detected by class name, because it may not be on the
+ * class path.
+ */
 enum Framework {
     SPRING("org.springframework.test.context.junit.jupiter.SpringExtension"),
     QUARKUS("io.quarkus.test.junit.QuarkusTestExtension"),
@@ -35,16 +38,19 @@ enum Framework {
                 .orElse(NONE);
     }
 
-    /** Quarkus and Micronaut always need them, because nothing else keeps their applications away from AWS. */
+    /**
+     * Quarkus and Micronaut always need the system properties, because nothing else keeps their applications away from
+     * AWS.
+     */
     boolean usesSystemProperties(PolyqueueTest annotation) {
         return annotation.systemProperties() || this == QUARKUS || this == MICRONAUT;
     }
 
     /**
      * System properties that override the application's own settings for SQS, SNS and STS. Quarkus reads them once, so
-     * its clients stay in the account while other classes have their own {@code aws.*} properties.
+     * its clients keep their account when other test classes change the {@code aws.*} properties.
      *
-     * @param application the class loader of the application
+     * @param application the application's class loader
      */
     Map<String, String> systemProperties(Polyqueue account, ClassLoader application) {
         Map<String, String> values = new HashMap<>();

@@ -7,6 +7,6 @@ interface LocalServer {
 
     URI url();
 
-    /** Returns when the lease has ended, and with it a server that is not kept. */
+    /** Ends the lease and waits for that. A server that is not kept stops with it. */
     void stop();
 }

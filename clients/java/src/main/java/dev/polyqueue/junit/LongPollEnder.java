@@ -6,14 +6,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends the long polls of an account until it is closed, by advancing the clock. A consumer that stops waits for its
- * current poll, which would add up to 30 seconds to a test run.
+ * Keeps ending an account's long polls by advancing its clock, until this object is closed. A stopping consumer waits
+ * for its current poll, which would add up to 30 seconds to a test run.
  */
 final class LongPollEnder implements AutoCloseable {
 
     private static final System.Logger log = System.getLogger(Polyqueue.class.getName());
 
-    /** The longest poll of the three APIs. */
+    /** The longest poll that any API allows. */
     private static final Duration LONGEST_POLL = Duration.ofSeconds(30);
 
     private static final Duration INTERVAL = Duration.ofMillis(200);
@@ -44,7 +44,7 @@ final class LongPollEnder implements AutoCloseable {
         }
     }
 
-    /** Leaves the clock ahead. */
+    /** Does not set the clock back. */
     @Override
     public void close() {
         closed.countDown();

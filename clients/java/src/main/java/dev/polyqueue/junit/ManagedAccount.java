@@ -42,7 +42,7 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
         return account;
     }
 
-    /** An account that {@link PolyqueueTestListener} has selected and will delete. */
+    /** Wraps an account that {@link PolyqueueTestListener} has selected and will delete. */
     static ManagedAccount borrow(Polyqueue polyqueue) {
         return new ManagedAccount(polyqueue, true, null);
     }
@@ -51,7 +51,7 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
         return polyqueue;
     }
 
-    /** Makes this the account of clients that are built with defaults. */
+    /** Points clients with default configuration at this account. */
     void select() {
         if (frameworkProperties != null) {
             AwsSystemProperties.select(polyqueue, frameworkProperties);

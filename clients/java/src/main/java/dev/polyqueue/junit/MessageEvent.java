@@ -8,22 +8,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that has happened to a message.
+ * An event in the life of a message.
  *
  * @param type the name of a factory method of {@link Events}, such as {@code sent}
- * @param time by the clock of the account
- * @param queue null in an event of a topic
+ * @param time the time on the account's clock
+ * @param queue the queue's name; null for a topic event
  * @param consumerGroup the display name of the OCI consumer group, if the event concerns one
- * @param topic null in an event of a queue
- * @param subscription its name, in SNS the last part of its ARN; null unless the event is about one subscription
- * @param endpoint the queue or the URL of that subscription
- * @param messageId null if unknown
- * @param messageGroup null if the message is in none
- * @param body as it was sent; null if that was before the start of the server
- * @param decodedBody the body without Base64 and envelopes; the same as {@code body} if it has none
- * @param attributes by name, in Base64 if they are binary
- * @param receiveCount how often the message had been received
- * @param reason why a subscription did not get the message; null in other events
+ * @param topic the topic's name; null for a queue event
+ * @param subscription the subscription's name, which in SNS is the last part of its ARN; null unless the event concerns
+ *     a single subscription
+ * @param endpoint that subscription's queue or URL
+ * @param messageId the message ID; null if unknown
+ * @param messageGroup the message group; null if the message has none
+ * @param body the body as sent; null if the message was sent before the server started
+ * @param decodedBody the body with Base64 and envelopes removed; equal to {@code body} if there are none
+ * @param attributes the message attributes by name; binary values are in Base64
+ * @param receiveCount the receive count at the time of the event
+ * @param reason why a subscription did not get the message; null for other events
  */
 public record MessageEvent(
         String type,

@@ -12,10 +12,10 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** A configuration file of OCI's SDKs and its private key, in a temporary directory. */
+/** An OCI SDK configuration file and its private key, in a temporary directory. */
 record OciConfig(Path directory) {
 
-    /** Generating a key is slow, so all accounts have the same. */
+    /** Generating a key is slow, so all accounts share one. */
     private static final Key KEY = Key.generate();
 
     static OciConfig write(String tenancyId) {

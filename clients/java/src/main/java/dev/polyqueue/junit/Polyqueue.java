@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An account on a Polyqueue server, with tools that check what has happened in it, inject faults and move its clock.
- * Tests get it as a parameter; see {@link PolyqueueTest}. Thread-safe.
+ * An account on a Polyqueue server, with tools to check what happened in it, inject faults and move its clock. Tests
+ * receive it as a parameter; see {@link PolyqueueTest}. Thread-safe.
  *
- * <p>Checks see everything since the last reset, and never receive or change a message. They wait in real time, for
- * {@code POLYQUEUE_TIMEOUT} or else 10 seconds unless they are given a timeout. One that fails throws an
- * {@link AssertionError} that says what happened instead; so does one that names an unknown queue.
+ * <p>Checks see everything since the last reset, and never receive or change a message. They wait in real time, by
+ * default for {@code POLYQUEUE_TIMEOUT} (10 seconds if unset). A check that fails or names an unknown queue throws an
+ * {@link AssertionError} that explains what happened instead.
  *
  * <p>All methods throw {@link IllegalArgumentException} if the server refuses an argument, and
  * {@link IllegalStateException} if it cannot be reached.
@@ -44,18 +44,19 @@ public final class Polyqueue {
 
     /**
      * Creates an account on a server that you have started, for use without {@link PolyqueueTest}. Call
-     * {@link #deleteAccount} in the end.
+     * {@link #deleteAccount} when you are done.
      *
-     * @param server such as {@code http://localhost:9324}, with {@code name:password@} if the server has logins
+     * @param server the server's URL, such as {@code http://localhost:9324}, with {@code name:password@} if the server
+     *     has logins
      */
     public static Polyqueue createAccount(URI server) {
         return createAccount(server, "");
     }
 
     /**
-     * The same as {@link #createAccount(URI)}, with queues.
+     * Like {@link #createAccount(URI)}, and also creates queues.
      *
-     * @param queues the text of a queue file
+     * @param queues the contents of a queue file
      */
     public static Polyqueue createAccount(URI server, String queues) {
         return createAccount(server, queues, TestSettings.resetTimeout());
@@ -65,7 +66,7 @@ public final class Polyqueue {
         return new Polyqueue(server, new TestTools(server, null).post("accounts", declaring(queues)), resetTimeout);
     }
 
-    /** The default accounts, without what earlier tests have left in them. */
+    /** Returns the default accounts, reset so that nothing remains from earlier tests. */
     static Polyqueue defaultAccounts(URI server, String queues, String resetTimeout) {
         JsonObject details =
                 new TestTools(server, null).send("PUT", "accounts/" + DEFAULT_ACCOUNTS, Map.of(), declaring(queues));
@@ -83,22 +84,22 @@ public final class Polyqueue {
         tools.send("PUT", "accounts/" + account(), Map.of(), declaring(queues));
     }
 
-    /** The account as the server has described it. */
+    /** The server's JSON description of the account. */
     JsonObject details() {
         return details;
     }
 
-    /** The endpoint for clients of all three APIs, without a slash at the end. */
+    /** The endpoint for the clients of all APIs, without a trailing slash. */
     public URI endpoint() {
         return tools.server();
     }
 
-    /** The twelve digits of the account, or {@code default} for the default accounts. */
+    /** The twelve-digit account ID, or {@code default} for the default accounts. */
     public String account() {
         return details.getString("account");
     }
 
-    /** The region of the declared SQS queues, for which clients of SQS and SNS must sign. */
+    /** The region of the declared SQS queues. SQS and SNS clients must use it. */
     public String region() {
         return details.getString("region");
     }
@@ -119,8 +120,8 @@ public final class Polyqueue {
     }
 
     /**
-     * A configuration file for OCI's SDKs, whose profile {@code DEFAULT} has the tenancy and a generated key. It
-     * exists as long as the account. Clients also need the {@link #endpoint}.
+     * The path of an OCI SDK configuration file whose {@code DEFAULT} profile has the tenancy and a generated key. The
+     * file is deleted with the account. Clients also need the {@link #endpoint}.
      */
     public synchronized Path ociConfigFile() {
         if (ociConfig == null) {
@@ -132,7 +133,7 @@ public final class Polyqueue {
     /**
      * The URL of an SQS queue.
      *
-     * @throws IllegalArgumentException unless the account has exactly one with this name
+     * @throws IllegalArgumentException unless the account has exactly one SQS queue with this name
      */
     public String queueUrl(String name) {
         return queue("SQS", name, "url");
@@ -141,7 +142,7 @@ public final class Polyqueue {
     /**
      * The OCID of an OCI queue.
      *
-     * @throws IllegalArgumentException unless the account has exactly one with this display name
+     * @throws IllegalArgumentException unless the account has exactly one OCI queue with this display name
      */
     public String queueId(String name) {
         return queue("OCI", name, "id");
@@ -174,62 +175,62 @@ public final class Polyqueue {
     }
 
     /**
-     * Waits until there are such events: at least one, unless they have another count.
+     * Waits for matching events: at least one, unless {@link Events#atLeast} or {@link Events#exactly} is set.
      *
-     * @return the events, the oldest first
+     * @return the matching events, oldest first
      */
     public List<MessageEvent> expect(Events events) {
         return findEvents(check(events.parameters(), TestSettings.timeout()));
     }
 
-    /** The same as {@link #expect(Events)}, with another timeout. */
+    /** Like {@link #expect(Events)}, with a custom timeout. */
     public List<MessageEvent> expect(Events events, Duration timeout) {
         return findEvents(check(events.parameters(), timeout));
     }
 
     /**
-     * Waits until there are such requests: at least one, unless they have another count.
+     * Waits for matching requests: at least one, unless {@link Requests#atLeast} or {@link Requests#exactly} is set.
      *
-     * @return the requests, the oldest first
+     * @return the matching requests, oldest first
      */
     public List<ApiRequest> expect(Requests requests) {
         return findRequests(check(requests.parameters(), TestSettings.timeout()));
     }
 
-    /** The same as {@link #expect(Requests)}, with another timeout. */
+    /** Like {@link #expect(Requests)}, with a custom timeout. */
     public List<ApiRequest> expect(Requests requests, Duration timeout) {
         return findRequests(check(requests.parameters(), timeout));
     }
 
-    /** Checks that there is no such event once the application has nothing left to do; see {@link Events#exactly}. */
+    /** Waits for the application to become idle, then checks that no event matches; see {@link Events#exactly}. */
     public void expectNone(Events events) {
         refuse("expectNone", events.parameters(), "atLeast", "exactly");
         expect(events.exactly(0));
     }
 
-    /** Checks that there is no such request once the application has nothing left to do. */
+    /** Waits for the application to become idle, then checks that no request matches. */
     public void expectNone(Requests requests) {
         refuse("expectNone", requests.parameters(), "atLeast", "exactly");
         expect(requests.exactly(0));
     }
 
-    /** All events so far, the oldest first. */
+    /** All events so far, oldest first. */
     public List<MessageEvent> events() {
         return events(Events.anyEvent());
     }
 
-    /** Such events so far, the oldest first. Does not wait. */
+    /** The matching events so far, oldest first. Does not wait. */
     public List<MessageEvent> events(Events events) {
         refuse("events", events.parameters(), "atLeast", "exactly", "settle");
         return findEvents(events.parameters());
     }
 
-    /** All requests so far, the oldest first. */
+    /** All requests so far, oldest first. */
     public List<ApiRequest> requests() {
         return requests(Requests.anyRequest());
     }
 
-    /** Such requests so far, the oldest first. Does not wait. */
+    /** The matching requests so far, oldest first. Does not wait. */
     public List<ApiRequest> requests(Requests requests) {
         refuse("requests", requests.parameters(), "atLeast", "exactly", "settle");
         return findRequests(requests.parameters());
@@ -261,32 +262,34 @@ public final class Polyqueue {
                 .toList();
     }
 
-    /** Waits until no message of a queue is visible, delayed or in flight. */
+    /** Waits until the queue has no visible, delayed or in-flight messages. */
     public void awaitIdle(String queue) {
         tools.get("queues/" + encode(queue) + "/idle", Map.of("wait", TestSettings.timeout()));
     }
 
-    /** The same as {@link #awaitIdle(String)}, with another timeout. */
+    /** Like {@link #awaitIdle(String)}, with a custom timeout. */
     public void awaitIdle(String queue, Duration timeout) {
         tools.get("queues/" + encode(queue) + "/idle", Map.of("wait", timeout));
     }
 
-    /** Applies a fault to the next requests of the account. The test fails in the end if none was hit. */
+    /**
+     * Applies a fault to the account's next matching requests. The test fails at its end if the fault hit no request.
+     */
     public Fault inject(FaultSpec fault) {
         return new Fault(tools, tools.post("faults", fault.fields()).getString("id"));
     }
 
     /**
-     * Moves the clock of the account forward, and returns when everything that is due by then has happened. The timers
-     * of the application do not move.
+     * Moves the account's clock forward, and returns once everything due by then has happened. The application's own
+     * timers are not affected.
      */
     public void advance(Duration duration) {
         tools.post("clock/advance", Map.of("by", duration.toString()));
     }
 
     /**
-     * Moves the clock past the visibility timeout after each delivery, until a message is dead-lettered. The consumer
-     * has 1.5 seconds each time to delete the message.
+     * Moves the clock past the visibility timeout after each delivery, until a message is dead-lettered. After each
+     * delivery, the consumer has 1.5 seconds of real time to delete the message.
      *
      * @throws AssertionError if the message is deleted, nobody receives it, or the queue has no dead-letter queue
      */
@@ -294,17 +297,17 @@ public final class Polyqueue {
         return advanceUntilDeadLettered(Map.of("queue", queue));
     }
 
-    /** The same as {@link #advanceUntilDeadLettered(String)}, with another time for the consumer. */
+    /** Like {@link #advanceUntilDeadLettered(String)}, with a custom processing time for the consumer. */
     public DeadLetter advanceUntilDeadLettered(String queue, Duration processingTime) {
         return advanceUntilDeadLettered(Map.of("queue", queue, "processingTime", processingTime.toString()));
     }
 
-    /** The same as {@link #advanceUntilDeadLettered(String)}, for the OCI consumer group with this display name. */
+    /** Like {@link #advanceUntilDeadLettered(String)}, for the OCI consumer group with this display name. */
     public DeadLetter advanceUntilDeadLettered(String queue, String consumerGroup) {
         return advanceUntilDeadLettered(Map.of("queue", queue, "consumerGroup", consumerGroup));
     }
 
-    /** The same as {@link #advanceUntilDeadLettered(String, String)}, with another time for the consumer. */
+    /** Like {@link #advanceUntilDeadLettered(String, String)}, with a custom processing time for the consumer. */
     public DeadLetter advanceUntilDeadLettered(String queue, String consumerGroup, Duration processingTime) {
         return advanceUntilDeadLettered(
                 Map.of("queue", queue, "consumerGroup", consumerGroup, "processingTime", processingTime.toString()));
@@ -316,27 +319,27 @@ public final class Polyqueue {
         return new DeadLetter(result.getInt("deliveries"), MessageEvent.of(result.getObject("event")));
     }
 
-    /** Stops the clock of the account. It can still be advanced. */
+    /** Stops the account's clock. It can still be advanced. */
     public void freeze() {
         tools.post("clock/freeze", Map.of());
     }
 
-    /** Lets the clock of the account continue from where it is. */
+    /** Restarts the account's clock from its current time. */
     public void resume() {
         tools.post("clock/resume", Map.of());
     }
 
-    /** The time of the account. */
+    /** The current time on the account's clock. */
     public Instant now() {
         return Instant.parse(tools.get("clock", Map.of()).getString("now"));
     }
 
-    /** Saves all queues and messages of the account, until the next reset. */
+    /** Saves the account's queues and messages under a name. The snapshot lasts until the next reset. */
     public void snapshot(String name) {
         tools.post("snapshots/" + encode(name), Map.of());
     }
 
-    /** Brings back the queues and messages of a snapshot. Clients stay connected. */
+    /** Restores the queues and messages of a snapshot. Clients stay connected. */
     public void restore(String name) {
         tools.post("snapshots/" + encode(name) + "/restore", Map.of());
     }
@@ -359,7 +362,7 @@ public final class Polyqueue {
         }
     }
 
-    /** The same as {@link #reset()}, with another limit for the wait. */
+    /** Like {@link #reset()}, with a custom timeout for in-flight messages. */
     public void reset(Duration timeout) {
         reset(timeout.toString());
     }
@@ -392,7 +395,7 @@ public final class Polyqueue {
         tools.send("DELETE", "clock", Map.of(), Map.of());
     }
 
-    /** @throws AssertionError if a fault has hit nothing */
+    /** @throws AssertionError if a fault has hit no request */
     void verifyFaults() {
         tools.post("faults/verify", Map.of());
     }

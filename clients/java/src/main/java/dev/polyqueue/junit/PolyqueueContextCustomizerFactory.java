@@ -28,7 +28,7 @@ final class PolyqueueContextCustomizerFactory implements ContextCustomizerFactor
         return annotation == null ? null : new Customizer(annotation);
     }
 
-    /** Part of the key by which Spring caches contexts, so classes with equal annotations can share one. */
+    /** Spring includes this in its context cache key, so classes with equal annotations can share a context. */
     private record Customizer(PolyqueueTest annotation) implements ContextCustomizer {
 
         @Override

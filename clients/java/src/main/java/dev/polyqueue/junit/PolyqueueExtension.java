@@ -49,7 +49,7 @@ final class PolyqueueExtension
      */
     private record Use(ManagedAccount account, boolean shared) {}
 
-    /** So that constructors and field initializers already have the account of their test. */
+    /** Uses the test method's context, so that constructors and field initializers already see their test's account. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
@@ -75,7 +75,7 @@ final class PolyqueueExtension
         use(context);
     }
 
-    /** Again, because {@code @DirtiesContext} may have replaced the context since. */
+    /** Selects the account again, because {@code @DirtiesContext} may have replaced the context. */
     @Override
     public void beforeTestExecution(ExtensionContext context) {
         use(context);
@@ -105,7 +105,7 @@ final class PolyqueueExtension
         }
     }
 
-    /** This is where an application that was started for the class is stopped. */
+    /** Ends long polls during {@code @AfterAll} methods, which is where a class usually stops its application. */
     @Override
     public void interceptAfterAllMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
@@ -154,13 +154,13 @@ final class PolyqueueExtension
         store(context).put(Use.class, use);
     }
 
-    /** Null if the test has got no account, or if its Spring context was closed. */
+    /** Null if the test has no account, or if its Spring context was closed. */
     private static @Nullable Use current(ExtensionContext context) {
         Use use = store(context).get(Use.class, Use.class);
         return use == null || use.account.isClosed() ? null : use;
     }
 
-    /** The account for a test or class, which is created if necessary. */
+    /** Returns the account of a test or class, creating it if necessary. */
     private static Use find(ExtensionContext context) {
         AccountScope scope = scope(context);
         if (scope == AccountScope.SPRING_CONTEXT) {
@@ -182,7 +182,10 @@ final class PolyqueueExtension
         return new Use(account, classOwner != null);
     }
 
-    /** Kept in the root store, because the application may use the account's OCI configuration after the class. */
+    /**
+     * The account is kept in the root store, because the application may use its OCI configuration after the class
+     * ends.
+     */
     private static ManagedAccount quarkusAccount(ExtensionContext context) {
         List<ExtensionContext> classContexts = classContexts(context);
         String classId = classContexts.get(classContexts.size() - 1).getUniqueId();
@@ -207,7 +210,10 @@ final class PolyqueueExtension
         return classOwner(context) == null ? AccountScope.TEST : AccountScope.CLASS;
     }
 
-    /** The outermost class that needs an account for all its tests, up to the one with the annotation. */
+    /**
+     * Finds the outermost class that needs one account for all its tests, looking no further out than the annotated
+     * class.
+     */
     private static @Nullable ExtensionContext classOwner(ExtensionContext context) {
         PolyqueueTest annotation = annotation(context);
         ExtensionContext owner = null;
@@ -233,7 +239,7 @@ final class PolyqueueExtension
                 .toList();
     }
 
-    /** The innermost first. */
+    /** The contexts of the enclosing test classes, innermost first. */
     private static List<ExtensionContext> classContexts(ExtensionContext context) {
         List<ExtensionContext> contexts = new ArrayList<>();
         for (ExtensionContext each = context;

@@ -27,10 +27,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * }
  * </pre>
  *
- * <p>The server is the one at {@code POLYQUEUE_URL}. Without that variable, one is started for the JVM: from the image
- * {@code POLYQUEUE_IMAGE}, or else from the jar {@code POLYQUEUE_JAR}, or else from the jar that this library depends
- * on. A server from a jar is kept for the next run, unless {@code CI} or {@code POLYQUEUE_EPHEMERAL} is set. System
- * properties such as {@code polyqueue.url} take precedence over the first three variables.
+ * <p>The server comes from the first of these that is available: the running server at {@code POLYQUEUE_URL}, the image
+ * {@code POLYQUEUE_IMAGE}, the jar {@code POLYQUEUE_JAR}, or the jar that this library depends on. System properties
+ * such as {@code polyqueue.url} take precedence over these variables. All tests in a JVM share the server. One started
+ * from a jar is kept for the next run, unless {@code CI} or {@code POLYQUEUE_EPHEMERAL} is set.
  *
  * <p>A test fails if it has injected a fault that hit no request. Any other failure gets the latest events and
  * requests of the account as a suppressed exception.
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(providers = AccountLocks.class)
 public @interface PolyqueueTest {
 
-    /** A queue file with the queues to create: its name on the class path, or else its path. */
+    /** The queue file that declares the queues to create, as a class path resource or a file path. */
     String queues() default "";
 
     /** Which tests share an account. */
@@ -53,22 +53,30 @@ public @interface PolyqueueTest {
      * Whether to set {@code aws.endpointUrlSqs}, {@code aws.endpointUrlSns}, {@code aws.endpointUrlSts},
      * {@code aws.region}, {@code aws.accessKeyId} and {@code aws.secretAccessKey} while the class runs, for clients
      * such as {@code SqsClient.create()}. A JVM has only one set of system properties, so turn this off for tests that
-     * are to run in parallel. With Quarkus and Micronaut, they are always set.
+     * should run in parallel. With Quarkus and Micronaut, they are always set.
      */
     boolean systemProperties() default true;
 
     /**
-     * How long a reset waits for messages in flight, such as {@code 500ms}. By default
-     * {@code POLYQUEUE_RESET_TIMEOUT}, or else 3 seconds.
+     * How long a reset waits for in-flight messages, such as {@code 500ms}. The default is
+     * {@code POLYQUEUE_RESET_TIMEOUT}, or 3 seconds if that is unset.
      */
     String resetTimeout() default "";
 
-    /** Tests that share an account run one after another, and it is {@linkplain Polyqueue#reset reset} after each. */
+    /**
+     * The scope of an account. Tests that share one run sequentially, and it is {@linkplain Polyqueue#reset reset}
+     * after each.
+     */
     enum Account {
         /**
-         * With Spring and Quarkus, one account for the application, which classes may share. {@link #PER_CLASS} with
-         * Micronaut, if a {@code @BeforeAll} method has a parameter of type {@link Polyqueue}, or if there is one test
-         * instance for the class. Otherwise, one account for each test.
+         * Chooses the scope from the test class:
+         *
+         * <ul>
+         *   <li>With Spring or Quarkus, one account per application, which several classes may share.
+         *   <li>{@link #PER_CLASS} with Micronaut, with one test instance per class, or if a {@code @BeforeAll} method
+         *       has a {@link Polyqueue} parameter.
+         *   <li>Otherwise, one account per test.
+         * </ul>
          */
         AUTO,
 
@@ -79,8 +87,8 @@ public @interface PolyqueueTest {
         PER_CLASS,
 
         /**
-         * The default accounts of the three APIs, for an application whose credentials cannot be changed. Everything
-         * else that uses them on the same server loses its messages too. They are never deleted.
+         * The default accounts of all APIs, for an application whose credentials cannot be changed. A reset also
+         * removes the messages of anything else that uses them on the same server. They are never deleted.
          */
         DEFAULT
     }

@@ -16,9 +16,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Redirects AWS clients as soon as JUnit has discovered a {@link PolyqueueTest}, and creates the account of a class
- * before any of its extensions can start an application. An extension cannot do that, because extensions run in the
- * order of their annotations, and a class without the annotation may start an application that others share.
+ * Redirects AWS clients as soon as JUnit discovers a {@link PolyqueueTest}, and creates a class's account before any of
+ * its extensions can start an application. An extension could not do this: extensions run in annotation order, and an
+ * unannotated class may start an application that annotated classes share.
  *
  * <p>JUnit finds this class in {@code META-INF/services}. It is not meant to be used directly.
  */
@@ -42,7 +42,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
         }
     }
 
-    /** The accounts of classes by their IDs, and those of Quarkus applications by their class loaders. */
+    /** The open accounts, keyed by test class ID or, for a Quarkus application, by class loader. */
     private final Map<Object, ManagedAccount> accounts = new ConcurrentHashMap<>();
 
     /** The annotated classes of each Quarkus application. Classes share one if they have the same class loader. */
@@ -50,7 +50,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
 
     private volatile Map<UniqueId, TestClass> redirected = Map.of();
 
-    /** For JUnit. */
+    /** Called by JUnit. */
     public PolyqueueTestListener() {}
 
     @Override
@@ -120,7 +120,8 @@ public final class PolyqueueTestListener implements TestExecutionListener {
     }
 
     private void offerAccount(TestClass testClass, Object owner, Supplier<ManagedAccount> opener) {
-        // Quarkus has set its own class loader, in which Testcontainers would find the wrong copies of its services
+        // Quarkus has set its own context class loader, where Testcontainers would find the wrong copies of its
+        // services
         Thread thread = Thread.currentThread();
         ClassLoader contextLoader = thread.getContextClassLoader();
         thread.setContextClassLoader(getClass().getClassLoader());
@@ -131,13 +132,16 @@ public final class PolyqueueTestListener implements TestExecutionListener {
         } catch (RuntimeException e) {
             AwsSystemProperties.selectNone(testClass.id);
             AccountHandover.offerFailure(testClass.id.toString(), e);
-            throw e; // for the log, since the application may fail to start before the extension can say why
+            throw e; // JUnit logs it; the application may fail before the extension can report it
         } finally {
             thread.setContextClassLoader(contextLoader);
         }
     }
 
-    /** One account with the queues of all classes. It is the default account if any of them asks for that. */
+    /**
+     * Opens one account with the queues of all the application's classes. It is the default account if any class asks
+     * for that.
+     */
     private ManagedAccount openQuarkusAccount(TestClass first) {
         List<PolyqueueTest> annotations = quarkusApplications.get(first.type().getClassLoader()).stream()
                 .map(each -> each.annotation().orElseThrow())

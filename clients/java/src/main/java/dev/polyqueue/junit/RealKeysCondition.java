@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Fails a class whose application would call AWS with the user's keys, because system properties do not reach it. This
- * is a condition, since those run before any extension can start the application.
+ * Fails a test class whose application would call AWS with the user's keys because system properties do not reach it.
+ * It is an execution condition, because those run before any extension can start the application.
  */
 final class RealKeysCondition implements ExecutionCondition {
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Describes requests for {@link Polyqueue#expect(Requests)}, {@link Polyqueue#expectNone(Requests)} and
+ * Selects requests for {@link Polyqueue#expect(Requests)}, {@link Polyqueue#expectNone(Requests)} and
  * {@link Polyqueue#requests(Requests)}, such as {@code request("DeleteMessage").queue("orders").failed()}. Immutable.
  */
 public final class Requests {
@@ -16,12 +16,12 @@ public final class Requests {
         this.parameters = parameters;
     }
 
-    /** All requests of the account. */
+    /** All requests to the account. */
     public static Requests anyRequest() {
         return new Requests(Map.of());
     }
 
-    /** Requests for an action, named as in its API, or for the batch form of that action. */
+    /** Requests for an action or its batch form. The action has the same name as in its API. */
     public static Requests request(String action) {
         return anyRequest().with("action", action);
     }
@@ -36,17 +36,17 @@ public final class Requests {
         return with("topic", name);
     }
 
-    /** The request has succeeded. */
+    /** The request succeeded. */
     public Requests succeeded() {
         return with("outcome", "succeeded");
     }
 
-    /** The request has failed, or some of its entries have. */
+    /** The request failed, or some of its batch entries did. */
     public Requests failed() {
         return with("outcome", "failed");
     }
 
-    /** The request has failed with this error code of its API. */
+    /** The request failed with this API error code. */
     public Requests failedWith(String error) {
         return failed().with("error", error);
     }
@@ -67,14 +67,14 @@ public final class Requests {
     }
 
     /**
-     * For {@code expect}: this many requests and no more. They are counted once the application has nothing left to do,
-     * but at most {@link #settle} after that many were seen.
+     * For {@code expect}: exactly this many requests. Once that many are seen, the check waits for the application to
+     * become idle, for at most {@link #settle}, and counts again.
      */
     public Requests exactly(int count) {
         return with("exactly", count);
     }
 
-    /** How long an exact count waits for the application to finish its work. The default is 3 seconds. */
+    /** How long {@link #exactly} waits for the application to become idle. The default is 3 seconds. */
     public Requests settle(Duration timeout) {
         return with("settle", timeout);
     }

@@ -13,9 +13,9 @@ import java.util.jar.JarEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the server's executable jar. This library depends on an artifact whose only entry is that jar. Java cannot run
- * it from there, so it is copied to the user's cache directory once. The server removes the copy from there like
- * its own entries, after 30 days without use.
+ * Finds the server's executable jar. This library depends on an artifact that contains only that jar. Java cannot run a
+ * nested jar, so it is copied to the user's cache directory once. The server deletes the copy after 30 days without
+ * use, like its own cache entries.
  */
 final class ServerJar {
 
@@ -80,7 +80,7 @@ final class ServerJar {
         }
     }
 
-    /** Other JVMs may do the same at this moment, so the jar gets its name only when it is complete. */
+    /** Copies to a temporary file and renames it, because other JVMs may be doing the same. */
     private static void copyAtomically(JarURLConnection entry, Path jar) throws IOException {
         Path incomplete = Files.createTempFile(jar.getParent(), "embedded-", ".part");
         try {
@@ -91,7 +91,7 @@ final class ServerJar {
         }
     }
 
-    /** The same directory as that of the server's {@code UserCache}. */
+    /** Must match the directory of the server's {@code UserCache}. */
     private static Path cacheDirectory() {
         boolean windows = System.getProperty("os.name").startsWith("Windows");
         String configured = System.getenv(windows ? "LOCALAPPDATA" : "XDG_CACHE_HOME");

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The jar's command {@code lease} as a child process. It provides a server, usually one that is kept between runs, until
- * its standard input is closed, which the operating system does however this JVM ends.
+ * Runs the jar's {@code lease} command as a child process. The command provides a server, usually one kept between
+ * runs, until its standard input is closed. The operating system closes it however this JVM exits.
  */
 final class ServerProcess implements LocalServer {
 
-    /** A first start takes about half a minute of processor time, and a busy build machine may spare only a fifth of a core. */
+    /** A first start takes about 30 seconds of CPU time, and a busy build machine may spare only a fifth of a core. */
     private static final Duration MAX_START = Duration.ofSeconds(300);
 
     private static final Duration MAX_STOP = Duration.ofSeconds(20);
@@ -35,7 +35,7 @@ final class ServerProcess implements LocalServer {
         this.process = process;
     }
 
-    /** @throws IllegalStateException with the output of the server if it does not get ready */
+    /** @throws IllegalStateException with the server's output, if it does not become ready */
     static ServerProcess start(Path jar) {
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -68,7 +68,7 @@ final class ServerProcess implements LocalServer {
                     System.err.println(line.substring(NOTICE.length()));
                 }
             }
-            url.completeExceptionally(new IOException("The process has ended"));
+            url.completeExceptionally(new IOException("The process exited"));
         } catch (IOException e) {
             url.completeExceptionally(e);
         }
@@ -91,7 +91,7 @@ final class ServerProcess implements LocalServer {
             url.get(MAX_START.toSeconds(), TimeUnit.SECONDS);
             return;
         } catch (ExecutionException e) {
-            problem = "has ended before it was ready";
+            problem = "ended before it was ready";
         } catch (TimeoutException e) {
             problem = "was not ready after " + MAX_START.toSeconds() + " seconds";
         } catch (InterruptedException e) {

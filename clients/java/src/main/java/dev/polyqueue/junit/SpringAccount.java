@@ -14,8 +14,8 @@ import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * The bean that owns the account of an application context. It is defined and created before the application's beans
- * and is in the last phase, so it is stopped before any listener, and destroyed after all beans.
+ * The bean that owns an application context's account. It is created before the application's beans and is in the last
+ * lifecycle phase, so it stops before any listener and is destroyed after all other beans.
  */
 final class SpringAccount implements SmartLifecycle, ApplicationListener<ContextStoppedEvent>, DisposableBean {
 
@@ -62,7 +62,7 @@ final class SpringAccount implements SmartLifecycle, ApplicationListener<Context
         running = true;
     }
 
-    /** Spring stops a context when it closes it, and from version 7 also while tests use another one. */
+    /** Spring stops a context when closing it, and since version 7 also while tests use another context. */
     @Override
     public synchronized void stop() {
         running = false;

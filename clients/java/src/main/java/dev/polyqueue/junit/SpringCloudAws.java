@@ -18,9 +18,9 @@ import software.amazon.awssdk.services.sns.SnsClientBuilder;
 import software.amazon.awssdk.services.sqs.SqsAsyncClientBuilder;
 
 /**
- * Points Spring Cloud AWS's clients of SQS and SNS at an account, whatever the application's properties say. Other
- * services keep their endpoints and get the account's dummy keys, unless the application has connection details of its
- * own, as for another emulator.
+ * Points Spring Cloud AWS's SQS and SNS clients at an account, overriding the application's properties. Other services
+ * keep their endpoints and get the account's dummy keys, unless the application has its own connection details, for
+ * example for another emulator.
  */
 final class SpringCloudAws {
 
@@ -45,7 +45,7 @@ final class SpringCloudAws {
                 });
     }
 
-    /** Not ordered, so it comes after the application's customizers. */
+    /** Has no order, so it runs after the application's customizers. */
     private record SqsCustomizer(Polyqueue account) implements SqsAsyncClientCustomizer {
 
         @Override
@@ -73,7 +73,10 @@ final class SpringCloudAws {
                 AwsBasicCredentials.create(account.accessKeyId(), account.secretAccessKey())));
     }
 
-    /** Also a customizer of all clients, because a credentials provider of the application's wins over the details. */
+    /**
+     * Also customizes all clients, because the application's own credentials provider would override the connection
+     * details.
+     */
     private record DummyKeys(Polyqueue account)
             implements AwsConnectionDetails, AwsSyncClientCustomizer, AwsAsyncClientCustomizer {
 

@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all tests of a JVM share: the server, and the order in which things end. Spring closes its cached contexts in a
- * shutdown hook, and hooks run concurrently. So this hook closes those contexts too, before their accounts and the
- * server.
+ * Holds the server that all tests in a JVM share, and orders the cleanup at exit. Spring closes its cached contexts in
+ * a shutdown hook, and hooks run concurrently. This class's hook therefore closes those contexts itself, then their
+ * accounts, then the server.
  */
 final class TestRun {
 
@@ -21,7 +21,7 @@ final class TestRun {
     /** Less than the 30 seconds after which Surefire kills the JVM. */
     private static final Duration MAX_CLOSE = Duration.ofSeconds(20);
 
-    /** The latest first. */
+    /** The resources to close at exit, newest first. */
     private static final Deque<AutoCloseable> open = new ConcurrentLinkedDeque<>();
 
     private static volatile @Nullable LocalServer started;
@@ -33,7 +33,7 @@ final class TestRun {
 
     private TestRun() {}
 
-    /** The URL of the server, which is started if necessary. */
+    /** Returns the server's URL, starting a server if necessary. */
     static URI server() {
         return TestSettings.find("url").map(TestRun::parse).orElseGet(TestRun::localServer);
     }
@@ -44,13 +44,13 @@ final class TestRun {
                 return new URI(url);
             }
         } catch (URISyntaxException e) {
-            // refused below without this text, which would show a password
+            // refused below; this exception's message could reveal a password
         }
         throw new IllegalArgumentException("POLYQUEUE_URL must be a URL such as http://localhost:9324");
     }
 
     private static synchronized URI localServer() {
-        if (startFailure != null) { // or every test would wait for another attempt
+        if (startFailure != null) { // Fail fast, or every test would wait for another attempt
             throw new IllegalStateException(startFailure.getMessage(), startFailure.getCause());
         }
         LocalServer server = started;
@@ -80,7 +80,7 @@ final class TestRun {
         }
     }
 
-    /** Closes something when the JVM exits, before everything that was added earlier. */
+    /** Closes a resource when the JVM exits, in reverse order of registration. */
     static void closeAtExit(AutoCloseable resource) {
         open.push(resource);
     }

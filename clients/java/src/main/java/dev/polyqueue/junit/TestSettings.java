@@ -10,12 +10,15 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The settings that system properties, environment variables and the annotation make. */
+/** Reads the settings from system properties, environment variables and the annotation. */
 final class TestSettings {
 
     private TestSettings() {}
 
-    /** @param name {@code reset-timeout} is {@code polyqueue.reset-timeout}, or else {@code POLYQUEUE_RESET_TIMEOUT} */
+    /**
+     * For {@code reset-timeout}, reads {@code polyqueue.reset-timeout}, falling back to
+     * {@code POLYQUEUE_RESET_TIMEOUT}.
+     */
     static Optional<String> find(String name) {
         String variable = "POLYQUEUE_" + name.replace('-', '_').toUpperCase(Locale.ROOT);
         return Optional.ofNullable(System.getProperty("polyqueue." + name, System.getenv(variable)))

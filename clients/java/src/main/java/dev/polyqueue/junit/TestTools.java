@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the test tools of a server. {@code openapi/test-tools.yaml} describes them.
+ * Sends requests to a server's test tools, which {@code openapi/test-tools.yaml} describes.
  *
- * @param url may contain the name and password of a user
- * @param account what the requests are about; null for those that name it in their path
+ * @param url the server's URL, which may contain a user name and password
+ * @param account the account to send with each request; null for requests that name it in their path
  */
 record TestTools(URI url, @Nullable String account) {
 
@@ -40,14 +40,14 @@ record TestTools(URI url, @Nullable String account) {
             .build();
 
     TestTools {
-        // Otherwise the login cannot be told from the rest, and errors would show the password
+        // Without a host, the credentials cannot be separated from the URL, and errors would show the password
         if (url.getHost() == null) {
             throw new IllegalArgumentException("The URL of Polyqueue must look like http://localhost:9324, without _ in"
                     + " its host. Percent-encode special characters in a password");
         }
     }
 
-    /** The URL without a login, and without a slash at the end. */
+    /** The URL without credentials or a trailing slash. */
     URI server() {
         String text = url.toString().replaceFirst("/$", "");
         return URI.create(url.getRawUserInfo() == null ? text : text.replace(url.getRawUserInfo() + "@", ""));
@@ -84,7 +84,7 @@ record TestTools(URI url, @Nullable String account) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** A copy of parameters or fields with one more. */
+    /** Returns a copy of the map with one more entry. */
     static Map<String, Object> with(Map<String, ?> values, String name, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(values);
         more.put(name, value);
@@ -103,7 +103,7 @@ record TestTools(URI url, @Nullable String account) {
         try {
             return HTTP.send(request, BodyHandlers.ofString());
         } catch (HttpTimeoutException e) {
-            throw new IllegalStateException("Polyqueue has not answered " + request.uri() + " in time", e);
+            throw new IllegalStateException("Polyqueue did not answer " + request.uri() + " in time", e);
         } catch (IOException e) {
             throw new IllegalStateException(
                     "There is no Polyqueue at " + server() + ". If POLYQUEUE_URL is set, a server must run there", e);

@@ -1,5 +1,5 @@
 /**
- * Tests applications against Polyqueue with JUnit. Begin with {@link dev.polyqueue.junit.PolyqueueTest} and
+ * JUnit support for testing applications against Polyqueue. Start with {@link dev.polyqueue.junit.PolyqueueTest} and
  * {@link dev.polyqueue.junit.Polyqueue}.
  */
 @NullMarked

@@ -6,8 +6,8 @@ import org.springframework.boot.testcontainers.service.connection.ContainerConne
 import org.springframework.boot.testcontainers.service.connection.ContainerConnectionSource;
 
 /**
- * Connects Spring Cloud AWS to a {@link PolyqueueContainer} that is annotated with {@code @ServiceConnection}. Spring Boot finds
- * this class in {@code META-INF/spring.factories}; without Spring Boot, nothing loads it.
+ * Connects Spring Cloud AWS to a {@link PolyqueueContainer} that is annotated with {@code @ServiceConnection}. Spring
+ * Boot finds this class in {@code META-INF/spring.factories}; without Spring Boot, nothing loads it.
  */
 final class PolyqueueConnectionDetailsFactory
         extends ContainerConnectionDetailsFactory<PolyqueueContainer, AwsConnectionDetails> {
@@ -34,7 +34,7 @@ final class PolyqueueConnectionDetailsFactory
             return "us-east-1";
         }
 
-        /** The account, too. */
+        /** A twelve-digit access key is also the account ID. */
         @Override
         public String getAccessKey() {
             return "000000000000";

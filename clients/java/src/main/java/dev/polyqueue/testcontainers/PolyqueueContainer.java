@@ -7,8 +7,8 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * Polyqueue in a container, with its bundled PostgreSQL. Ready when {@link #start} returns. Clients need its endpoint and
- * any credentials:
+ * Polyqueue in a container, with its bundled PostgreSQL. Ready when {@link #start} returns. Clients need its endpoint
+ * and can use any credentials:
  *
  * <pre>{@code
  * try (PolyqueueContainer polyqueue = new PolyqueueContainer()) {
@@ -17,8 +17,8 @@ import org.testcontainers.utility.DockerImageName;
  * }
  * }</pre>
  *
- * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_SQS_ACCOUNT", "123456789012")}. All data is lost
- * when the container is stopped.
+ * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_SQS_ACCOUNT", "123456789012")}. All data is
+ * lost when the container is stopped.
  */
 public final class PolyqueueContainer extends GenericContainer<PolyqueueContainer> {
 
@@ -40,7 +40,8 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     }
 
     /**
-     * The {@code endpointOverride} for Amazon's clients of SQS, SNS and STS, without a slash at the end. Queue URLs start with it.
+     * The {@code endpointOverride} for Amazon's SQS, SNS and STS clients, without a trailing slash. Queue URLs start
+     * with it.
      *
      * @throws IllegalStateException if the container is not started
      */

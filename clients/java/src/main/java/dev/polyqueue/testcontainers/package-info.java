@@ -1,5 +1,5 @@
 /**
- * Polyqueue for the tests of programs that use it: {@link dev.polyqueue.testcontainers.PolyqueueContainer}. Requires
+ * Runs Polyqueue with Testcontainers; see {@link dev.polyqueue.testcontainers.PolyqueueContainer}. Requires
  * Testcontainers, but not the server's classes.
  */
 @NullMarked
