@@ -1,5 +1,6 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -7,8 +8,8 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.polyqueue.engine.transaction.Part;
-import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.PostgresChoice;
@@ -182,7 +183,7 @@ class PlansIT {
                     .flatMap(type -> type.getFields().stream())
                     .filter(field -> field.getRawType().isEquivalentTo(String.class)
                             && field.getModifiers().contains(JavaModifier.STATIC))
-                    .filter(field -> !field.getOwner().isEquivalentTo(Part.class)) // has only the beginning of one
+                    .filter(field -> !field.getOwner().isEquivalentTo(CitusSql.class)) // has only fragments
                     .map(JavaField::reflect)
                     .filter(field -> STATEMENT.matcher(text(field)).lookingAt())
                     .collect(Collectors.toMap(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.Transactions;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.ServerProcess;

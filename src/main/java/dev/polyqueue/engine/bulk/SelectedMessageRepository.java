@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.bulk;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
@@ -11,7 +12,7 @@ import dev.polyqueue.engine.message.standard.DeliveryKey;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
-import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,38 +28,38 @@ import org.springframework.stereotype.Repository;
 @Repository
 class SelectedMessageRepository {
 
-    private static final String DELETE = """
-            DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
+    private static final String DELETE = CitusSql.expand("""
+            DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
               SELECT delivery.ctid
               FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                    AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
               JOIN delivery ON delivery.queue_id = seen.queue_id
                 AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                 AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-              WHERE :anyQueue OR delivery.queue_id = :queueId
+              WHERE ${inPartition(delivery.queue_id)}
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING id
-            """;
+            """);
 
-    private static final String RELEASE = """
+    private static final String RELEASE = CitusSql.expand("""
             UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END
-            WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
+            WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
               SELECT delivery.ctid
               FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                    AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
               JOIN delivery ON delivery.queue_id = seen.queue_id
                 AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                 AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-              WHERE :anyQueue OR delivery.queue_id = :queueId
+              WHERE ${inPartition(delivery.queue_id)}
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING bucket, visible_at, id
-            """;
+            """);
 
     // Locks the row of the group that they return to, because messages moved there during a purge would be lost.
-    private static final String RETURN_TO_GROUP = """
+    private static final String RETURN_TO_GROUP = CitusSql.expand("""
             WITH removed AS (
               DELETE FROM delivery
-              WHERE (:anyQueue OR queue_id = :queueId) AND visible_at <= :now AND EXISTS (
+              WHERE ${inPartition(queue_id)} AND visible_at <= :now AND EXISTS (
                 SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE
               ) AND ctid = ANY (ARRAY(
                 SELECT delivery.ctid
@@ -67,35 +68,35 @@ class SelectedMessageRepository {
                 JOIN delivery ON delivery.queue_id = seen.queue_id
                   AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
                   AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-                WHERE :anyQueue OR delivery.queue_id = :queueId
+                WHERE ${inPartition(delivery.queue_id)}
                 FOR UPDATE OF delivery SKIP LOCKED))
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
             SELECT queue_id, :targetConsumerGroupId, bucket, :now, id, :now, channel, attributes, body FROM removed
             RETURNING id
-            """;
+            """);
 
-    private static final String FIFO_DELETE = """
+    private static final String FIFO_DELETE = CitusSql.expand("""
             DELETE FROM fifo_delivery AS message
             USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
                   AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
-            WHERE (:anyQueue OR message.queue_id = :queueId)
+            WHERE ${inPartition(message.queue_id)}
               AND message.queue_id = seen.queue_id
               AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
             RETURNING message.id
-            """;
+            """);
 
-    private static final String FIFO_RELEASE = """
+    private static final String FIFO_RELEASE = CitusSql.expand("""
             UPDATE fifo_delivery AS message SET visible_at = :now
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
                  AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
-            WHERE (:anyQueue OR message.queue_id = :queueId)
+            WHERE ${inPartition(message.queue_id)}
               AND message.queue_id = seen.queue_id
               AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
             RETURNING message.id
-            """;
+            """);
 
     private static final String SELECT = """
             INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups)
@@ -196,7 +197,7 @@ class SelectedMessageRepository {
 
     /** For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the index for each. */
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
-        return new Part<>(keys, queue.id(), false)
+        return new QueuePartition<>(keys, queue.id(), false)
                 .sql(jdbc, statement)
                 .param("queueIds", longs(keys, key -> queue.id()));
     }

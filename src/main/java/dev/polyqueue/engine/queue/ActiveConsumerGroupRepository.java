@@ -1,11 +1,12 @@
 package dev.polyqueue.engine.queue;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.sql.BoundStatement;
-import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.citus.Distribution;
 import java.util.Collection;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -34,13 +35,13 @@ public class ActiveConsumerGroupRepository {
      * Counts the given queues that still have the given version. All rows of a queue have the same version, so one row
      * for each queue is enough. A deleted queue has no row, and is not counted.
      */
-    private static final String COUNT_CURRENT = """
+    private static final String COUNT_CURRENT = CitusSql.expand("""
             SELECT count(*) AS current_queues FROM unnest(:queueIds::int8[], :queueVersion::int8[]) AS known(queue_id, version)
             CROSS JOIN LATERAL (
               SELECT queue_version FROM active_consumer_group
-              WHERE queue_id = known.queue_id AND (:anyQueue OR queue_id = :queueId) LIMIT 1) AS active
+              WHERE queue_id = known.queue_id AND ${inPartition(queue_id)} LIMIT 1) AS active
             WHERE active.queue_version = known.version
-            """;
+            """);
 
     private final JdbcClient jdbc;
     private final Distribution distribution;

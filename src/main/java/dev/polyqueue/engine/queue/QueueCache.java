@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.transaction.AnyNode;
+import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.transaction.Transactions;
 import java.util.Map;
 import java.util.Optional;

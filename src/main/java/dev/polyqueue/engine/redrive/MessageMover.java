@@ -1,11 +1,12 @@
 package dev.polyqueue.engine.redrive;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
-import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -47,13 +48,14 @@ final class MessageMover {
             ORDER BY message_group, sequence LIMIT :limit
             """;
 
-    private static final String LOCK_MESSAGE_GROUPS = Part.HOLD_SHARD + """
+    private static final String LOCK_MESSAGE_GROUPS = CitusSql.expand("""
+            ${holdShard}
             SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
             CROSS JOIN LATERAL (
               SELECT 1 FROM fifo_message_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                 AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS latest
-            """;
+            """);
 
     /**
      * The messages of the queue between two positions.

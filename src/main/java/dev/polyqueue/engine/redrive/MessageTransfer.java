@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.redrive;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
@@ -25,7 +26,7 @@ import dev.polyqueue.engine.message.standard.NewDelivery;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.transaction.DiskSpace;
-import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +51,7 @@ public class MessageTransfer {
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND queue_version = :queueVersion FOR KEY SHARE
             """;
 
-    private static final String SEEN = """
+    private static final String SEEN = CitusSql.expand("""
             SELECT '', delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
                    coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0), delivery.bucket
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
@@ -58,11 +59,11 @@ public class MessageTransfer {
             JOIN delivery ON delivery.queue_id = seen.queue_id
               AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
               AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-            WHERE :anyQueue OR delivery.queue_id = :queueId
-            """;
+            WHERE ${inPartition(delivery.queue_id)}
+            """);
 
     // Of a message group, only the messages before the first hidden one can be moved, as in a receive.
-    private static final String SEEN_FIFO = """
+    private static final String SEEN_FIFO = CitusSql.expand("""
             SELECT message.message_group, message.visible_at, message.sequence, message.sent_at, message.source,
                    coalesce(octet_length(message.attributes), 0) + octet_length(message.body), 0
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
@@ -70,26 +71,26 @@ public class MessageTransfer {
             JOIN fifo_delivery AS message ON message.queue_id = seen.queue_id
               AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
               AND message.sequence = seen.sequence
-            WHERE (:anyQueue OR message.queue_id = :queueId) AND NOT EXISTS (
+            WHERE ${inPartition(message.queue_id)} AND NOT EXISTS (
               SELECT 1 FROM fifo_delivery AS earlier
-              WHERE (:anyQueue OR earlier.queue_id = :queueId)
+              WHERE ${inPartition(earlier.queue_id)}
                 AND earlier.consumer_group_id = seen.consumer_group_id AND earlier.message_group = seen.message_group
                 AND earlier.sequence <= seen.sequence AND earlier.visible_at > :now)
-            """;
+            """);
 
-    private static final String REMOVE = """
-            DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
+    private static final String REMOVE = CitusSql.expand("""
+            DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
               SELECT delivery.ctid
               FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                    AS wanted(queue_id, consumer_group_id, bucket, visible_at, id)
               JOIN delivery ON delivery.queue_id = wanted.queue_id
                 AND delivery.consumer_group_id = wanted.consumer_group_id AND delivery.bucket = wanted.bucket
                 AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
-              WHERE :anyQueue OR delivery.queue_id = :queueId
+              WHERE ${inPartition(delivery.queue_id)}
               FOR UPDATE OF delivery SKIP LOCKED))
             RETURNING bucket, visible_at, id, receive_count, coalesce(first_received_at, 0), sent_at, source,
                       channel, attributes, body, message_group_hash
-            """;
+            """);
 
     private static final String ORIGINS = """
             SELECT source FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
@@ -298,7 +299,7 @@ public class MessageTransfer {
 
     /** For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the index for each. */
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
-        return new Part<>(keys, queue.id(), false)
+        return new QueuePartition<>(keys, queue.id(), false)
                 .sql(jdbc, statement)
                 .param("queueIds", longs(keys, key -> queue.id()));
     }

@@ -1,10 +1,11 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 
 import dev.polyqueue.engine.topic.FifoTopicRepository;
-import dev.polyqueue.engine.transaction.Shard;
-import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -45,12 +46,12 @@ class AccountClockRepository {
      *   <li>the records of receive attempts, which are deleted, so earlier receives can no longer be repeated.
      * </ol>
      */
-    private static final String MOVE_BACK = """
+    private static final String MOVE_BACK = CitusSql.expand("""
             WITH moved AS (
               UPDATE delivery
               SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
                   first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              WHERE ${inShard(queue_id)}
                 AND consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now)
               RETURNING queue_id, consumer_group_id, id, bucket, visible_at, receive_count)
             INSERT INTO moved_delivery (queue_id, consumer_group_id, id, bucket, visible_at)
@@ -59,27 +60,27 @@ class AccountClockRepository {
 
             WITH locked AS MATERIALIZED (
               SELECT consumer_group_id, message_group FROM fifo_message_group
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              WHERE ${inShard(queue_id)}
                 AND consumer_group_id = ANY (:consumerGroups::int4[]) AND ready_at < 9000000000000000000
               ORDER BY consumer_group_id, message_group FOR UPDATE)
             UPDATE fifo_message_group
             SET version = version + 1, ready_at = greatest(ready_at - :lead, least(ready_at, :now))
-            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+            WHERE ${inShard(queue_id)}
               AND (consumer_group_id, message_group) IN (TABLE locked) AND ready_at < 9000000000000000000;
 
             UPDATE fifo_delivery
             SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
                 first_received_at = CASE WHEN first_received_at > :now THEN :now ELSE first_received_at END
-            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+            WHERE ${inShard(queue_id)}
               AND consumer_group_id = ANY (:consumerGroups::int4[]) AND (visible_at > :now OR sent_at > :now);
 
             UPDATE fifo_deduplication SET expires_at = greatest(expires_at - :lead, :now)
-            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+            WHERE ${inShard(queue_id)}
               AND consumer_group_id = ANY (:consumerGroups::int4[]) AND expires_at > :now;
 
-            DELETE FROM receive_attempt WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+            DELETE FROM receive_attempt WHERE ${inShard(queue_id)}
               AND consumer_group_id = ANY (:consumerGroups::int4[])
-            """;
+            """);
 
     /** Like {@link #MOVE_BACK}, for a topic's pushes, publications and deduplication IDs. */
     private static final String MOVE_PUSHES_BACK = """

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
@@ -8,9 +9,9 @@ import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.FifoTopicRepository;
 import dev.polyqueue.engine.transaction.DiskSpace;
-import dev.polyqueue.engine.transaction.Part;
-import dev.polyqueue.engine.transaction.Shard;
-import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -283,7 +284,7 @@ class AccountRepository {
      * {@code time}, {@code id}, {@code name} and {@code number} hold whichever columns that table's INSERT assigns them
      * to. {@code OFFSET 0} keeps the planner from merging the subquery into a join.
      */
-    private static final String COPY = """
+    private static final String COPY = CitusSql.expand("""
             WITH original AS MATERIALIZED (
               SELECT copy.target_queue_id, copy.target, kept.*
               FROM unnest(:sourceQueueId::int8[], :source::int4[], :targetQueueId::int8[], :target::int4[])
@@ -295,22 +296,22 @@ class AccountRepository {
                        coalesce(delivery.attributes, shared.attributes) AS attributes, coalesce(delivery.body, shared.body) AS body
                 FROM delivery LEFT JOIN LATERAL (
                   SELECT attributes, body FROM payload
-                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                  WHERE ${inShard(queue_id)}
                     AND delivery.body IS NULL AND queue_id = copy.source_queue_id AND id = delivery.id LIMIT 1) AS shared ON true
-                WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = copy.source
+                WHERE ${inShard(queue_id)} AND consumer_group_id = copy.source
                 UNION ALL
                 SELECT 'fifo_delivery', visible_at + :shift, id, sent_at + :shift, first_received_at + :shift, NULL, receive_count,
                        previous_receives, source, message_group, NULL, sequence, NULL, attributes, body
-                FROM fifo_delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = copy.source
+                FROM fifo_delivery WHERE ${inShard(queue_id)} AND consumer_group_id = copy.source
                 UNION ALL
                 SELECT 'fifo_message_group', ready_at + :shift, version, NULL, NULL, NULL, NULL,
                        NULL, NULL, message_group, NULL, first_sequence, last_sequence, NULL, NULL
-                FROM fifo_message_group WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = copy.source
+                FROM fifo_message_group WHERE ${inShard(queue_id)} AND consumer_group_id = copy.source
                   AND ready_at < 9000000000000000000
                 UNION ALL
                 SELECT 'fifo_deduplication', expires_at + :expiryShift, id, NULL, NULL, NULL, NULL,
                        NULL, NULL, scope, deduplication, sequence, NULL, NULL, NULL
-                FROM fifo_deduplication WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = copy.source
+                FROM fifo_deduplication WHERE ${inShard(queue_id)} AND consumer_group_id = copy.source
                 OFFSET 0) AS kept),
             standard AS (
               INSERT INTO delivery (queue_id, consumer_group_id, visible_at, id, sent_at, first_received_at, bucket, receive_count,
@@ -331,25 +332,26 @@ class AccountRepository {
               INSERT INTO fifo_deduplication (queue_id, consumer_group_id, expires_at, id, scope, deduplication, sequence)
               SELECT target_queue_id, target, time, id, name, deduplication, number FROM original WHERE kind = 'fifo_deduplication')
             SELECT count(*) FROM original WHERE kind IN ('delivery', 'fifo_delivery')
-            """;
+            """);
 
     /**
      * Locks the queues' consumer groups. This holds up redrives and dead-lettering, which lock the consumer group that
      * they move messages to.
      */
-    private static final String LOCK_CONSUMER_GROUPS = Part.HOLD_SHARD + """
+    private static final String LOCK_CONSUMER_GROUPS = CitusSql.expand("""
+            ${holdShard}
             SELECT 1 FROM unnest(:queueIds::int8[]) AS kept(id)
             CROSS JOIN LATERAL (
               SELECT 1 FROM active_consumer_group
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND queue_id = kept.id
+              WHERE ${inShard(queue_id)} AND queue_id = kept.id
               ORDER BY consumer_group_id FOR UPDATE) AS active
-            """;
+            """);
 
     /**
      * Marks the transaction as a writer on a shard. If it has only read there, Citus does not count rows copied into
      * the shard as a write, and ignores a failed commit.
      */
-    private static final String BEGIN_WRITING = Part.HOLD_SHARD + "SELECT 1";
+    private static final String BEGIN_WRITING = CitusSql.expand("${holdShard} SELECT 1");
 
     /** Identifies a snapshot. */
     private record Key(String account, String name) {

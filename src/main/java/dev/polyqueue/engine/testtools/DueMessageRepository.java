@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -9,8 +10,8 @@ import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.transaction.CommitOrder;
-import dev.polyqueue.engine.transaction.Shard;
-import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -30,74 +31,74 @@ class DueMessageRepository {
      * Counts the messages that become visible by {@code :until} without expiring, and those that have expired by then.
      * Each consumer group is looked up in only one table, depending on whether its queue is FIFO.
      */
-    private static final String COUNT = """
+    private static final String COUNT = CitusSql.expand("""
             SELECT count(*) FILTER (WHERE message.visible_at > :now AND message.visible_at <= :until
                                       AND message.sent_at > :until - kept.retention) AS visible,
                    count(*) FILTER (WHERE message.sent_at <= :until - kept.retention) AS expired
             FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
             CROSS JOIN LATERAL (
               SELECT visible_at, sent_at FROM delivery
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id
+              WHERE ${inShard(queue_id)} AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id
               UNION ALL
               SELECT visible_at, sent_at FROM fifo_delivery
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND kept.fifo AND consumer_group_id = kept.consumer_group_id
+              WHERE ${inShard(queue_id)} AND kept.fifo AND consumer_group_id = kept.consumer_group_id
               ) AS message
-            """;
+            """);
 
     /**
      * Deletes the expired messages of standard queues, and returns their IDs by queue. Skips messages that another
      * transaction has locked. The inner query finds and locks the rows, and the DELETE addresses them by {@code ctid},
      * their physical position.
      */
-    private static final String REMOVE_EXPIRED = """
+    private static final String REMOVE_EXPIRED = CitusSql.expand("""
             WITH gone AS (
-              DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+              DELETE FROM delivery WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
                 SELECT expired.row_id
                 FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM delivery
-                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                  WHERE ${inShard(queue_id)}
                     AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id AND sent_at <= :now - kept.retention
                   FOR UPDATE SKIP LOCKED) AS expired))
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
-            """;
+            """);
 
     /**
      * Locks the FIFO message groups that contain an expired message. Locks them in name order, like all other
      * transactions, to avoid deadlocks.
      */
-    private static final String LOCK_EXPIRED_GROUPS = """
+    private static final String LOCK_EXPIRED_GROUPS = CitusSql.expand("""
             SELECT locked.*, :now - kept.retention AS expired_until
             FROM unnest(:consumerGroupId::int4[], :fifo::bool[], :retention::int8[]) AS kept(consumer_group_id, fifo, retention)
             CROSS JOIN LATERAL (
               SELECT queue_id, consumer_group_id, message_group FROM fifo_message_group AS candidate
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              WHERE ${inShard(queue_id)}
                 AND kept.fifo AND consumer_group_id = kept.consumer_group_id AND (
                   SELECT true FROM fifo_delivery
-                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = candidate.consumer_group_id
+                  WHERE ${inShard(queue_id)} AND consumer_group_id = candidate.consumer_group_id
                     AND message_group = candidate.message_group AND sent_at <= :now - kept.retention LIMIT 1)
               ORDER BY message_group FOR UPDATE) AS locked
-            """;
+            """);
 
     /**
      * Deletes the expired messages of the message groups that {@link #LOCK_EXPIRED_GROUPS} has locked, and returns
      * their IDs by queue.
      */
-    private static final String REMOVE_EXPIRED_FIFO = """
+    private static final String REMOVE_EXPIRED_FIFO = CitusSql.expand("""
             WITH gone AS (
-              DELETE FROM fifo_delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+              DELETE FROM fifo_delivery WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
                 SELECT expired.row_id
                 FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :expiredUntil::int8[])
                      AS locked(consumer_group_id, message_group, expired_until)
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM fifo_delivery
-                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = locked.consumer_group_id
+                  WHERE ${inShard(queue_id)} AND consumer_group_id = locked.consumer_group_id
                     AND message_group = locked.message_group AND sent_at <= locked.expired_until
                   FOR UPDATE) AS expired))
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
-            """;
+            """);
 
     private final JdbcClient jdbc;
     private final Shards shards;

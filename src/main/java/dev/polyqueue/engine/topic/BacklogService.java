@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.engine.transaction.Shard;
-import dev.polyqueue.engine.transaction.Shards;
-import dev.polyqueue.engine.transaction.Shards.Results;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.Shards.Results;
 import dev.polyqueue.engine.transaction.Transactions;
 import java.util.HashSet;
 import java.util.List;

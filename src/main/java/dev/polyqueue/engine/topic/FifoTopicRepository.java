@@ -1,9 +1,10 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.citus.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -68,11 +69,11 @@ public class FifoTopicRepository {
      * Deletes up to {@code :limit} of a topic's expired deduplication IDs, oldest first, skipping locked rows. DELETE
      * has no LIMIT, so a subquery selects the rows by {@code ctid}, their physical position.
      */
-    private static final String DELETE_EXPIRED = """
-            DELETE FROM topic_deduplication WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+    private static final String DELETE_EXPIRED = CitusSql.expand("""
+            DELETE FROM topic_deduplication WHERE ${inShard(topic_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM topic_deduplication WHERE topic_id = :queueId AND %s AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
-            """.formatted(USE_EXPIRY_INDEX);
+            """.formatted(USE_EXPIRY_INDEX));
 
     private static final String DELETE_SEQUENCE = """
             DELETE FROM topic_sequence WHERE topic_id = :topicId AND last_sequence = :last

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
@@ -11,9 +12,9 @@ import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.engine.transaction.Part;
-import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.citus.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -63,71 +64,71 @@ class PushRepository {
      * Lists each subscription that has pushes, with its earliest due time. The recursive query jumps through the index
      * {@code push_due} from one subscription to the next, so its cost does not depend on how many pushes each one has.
      */
-    private static final String BACKLOGS = """
+    private static final String BACKLOGS = CitusSql.expand("""
             WITH RECURSIVE walk AS (
-              (SELECT topic_id, subscription_id, due_at FROM push WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+              (SELECT topic_id, subscription_id, due_at FROM push WHERE ${inShard(topic_id)}
                ORDER BY topic_id, subscription_id, due_at LIMIT 1)
               UNION ALL
               SELECT next.topic_id, next.subscription_id, next.due_at FROM walk CROSS JOIN LATERAL (
                 SELECT push.topic_id, push.subscription_id, push.due_at FROM push
-                WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+                WHERE ${inShard(push.topic_id)}
                   AND (push.topic_id, push.subscription_id) > (walk.topic_id, walk.subscription_id)
                 ORDER BY push.topic_id, push.subscription_id, push.due_at LIMIT 1) AS next)
             SELECT topic_id, subscription_id, due_at FROM walk
-            """;
+            """);
 
     /**
      * Finds the oldest due pushes of each given subscription, up to that subscription's limit, with the size of their
      * messages. PostgreSQL knows the size of a body without reading it. Takes no locks.
      */
-    private static final String DUE = """
+    private static final String DUE = CitusSql.expand("""
             SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, next.failures,
                    (SELECT octet_length(body) + coalesce(octet_length(attributes), 0) FROM publication
-                    WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+                    WHERE ${inShard(topic_id)}
                       AND topic_id = next.topic_id AND id = next.publication_id) AS bytes
             FROM unnest(:topicId::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[])
                  AS wanted(topic_id, subscription_id, number, now)
             CROSS JOIN LATERAL (
               SELECT topic_id, publication_id, subscription_id, due_at, failures FROM push
-              WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+              WHERE ${inShard(topic_id)}
                 AND topic_id = wanted.topic_id AND subscription_id = wanted.subscription_id AND due_at <= wanted.now
               ORDER BY due_at, publication_id LIMIT wanted.number) AS next
             ORDER BY next.due_at, next.publication_id
-            """;
+            """);
 
     /**
      * Leases pushes by moving {@code due_at} to the end of the lease, and returns the ones that it leased. Skips a push
      * that is locked or whose due time has changed since {@link #DUE} read it, because another server is taking it.
      */
-    private static final String LEASE = """
+    private static final String LEASE = CitusSql.expand("""
             WITH due AS (
               SELECT next.topic_id, next.publication_id, next.subscription_id, wanted.leased_until
               FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[], :leasedUntil::int8[])
                    AS wanted(topic_id, publication_id, subscription_id, due_at, leased_until)
               CROSS JOIN LATERAL (
                 SELECT topic_id, publication_id, subscription_id FROM push
-                WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+                WHERE ${inShard(topic_id)}
                   AND topic_id = wanted.topic_id AND publication_id = wanted.publication_id
                   AND subscription_id = wanted.subscription_id AND due_at = wanted.due_at
                 LIMIT 1 FOR UPDATE SKIP LOCKED) AS next)
             UPDATE push SET due_at = due.leased_until
             FROM due
-            WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
-              AND (:anyQueue OR due.topic_id = :queueId OR due.topic_id = ANY (:queueIds))
+            WHERE ${inShard(push.topic_id)}
+              AND ${inShard(due.topic_id)}
               AND push.topic_id = due.topic_id AND push.publication_id = due.publication_id
               AND push.subscription_id = due.subscription_id
             RETURNING push.topic_id, push.publication_id, push.subscription_id, push.due_at
-            """;
+            """);
 
     /** Reads the given publications. {@code LATERAL ... LIMIT 1} forces one primary key lookup for each. */
-    private static final String READ = """
+    private static final String READ = CitusSql.expand("""
             SELECT message.* FROM unnest(:topicId::int8[], :publicationId::int8[]) AS wanted(topic_id, publication_id)
             CROSS JOIN LATERAL (
               SELECT id, published_at, expires_at, body, attributes, tag, origin, confirmation FROM publication
-              WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds))
+              WHERE ${inShard(topic_id)}
                 AND topic_id = wanted.topic_id AND id = wanted.publication_id
               LIMIT 1) AS message
-            """;
+            """);
 
     /** Summarizes each given subscription's pushes, reading only the {@code :limit} that are due first. */
     private static final String WAITING = """
@@ -145,64 +146,64 @@ class PushRepository {
             """;
 
     /** Deletes the pushes whose lease is still held, and returns those leases. */
-    private static final String END = """
+    private static final String END = CitusSql.expand("""
             DELETE FROM push
             USING unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
                   AS lease(topic_id, publication_id, subscription_id, due_at)
-            WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
-              AND (:anyQueue OR lease.topic_id = :queueId OR lease.topic_id = ANY (:queueIds))
+            WHERE ${inShard(push.topic_id)}
+              AND ${inShard(lease.topic_id)}
               AND push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
               AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
-            """;
+            """);
 
     /** Sets a new due time and failure count on the pushes whose lease is still held, and returns those leases. */
-    private static final String POSTPONE = """
+    private static final String POSTPONE = CitusSql.expand("""
             UPDATE push SET due_at = lease.next_due_at, failures = lease.failures
             FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
                         :failures::int4[], :nextDueAt::int8[])
                  AS lease(topic_id, publication_id, subscription_id, due_at, failures, next_due_at)
-            WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
-              AND (:anyQueue OR lease.topic_id = :queueId OR lease.topic_id = ANY (:queueIds))
+            WHERE ${inShard(push.topic_id)}
+              AND ${inShard(lease.topic_id)}
               AND push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
               AND push.subscription_id = lease.subscription_id AND push.due_at = lease.due_at
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
-            """;
+            """);
 
     /**
      * Locks publications after some of their pushes were deleted. If two servers delete the last two pushes of a
      * message concurrently, the one that gets this lock second sees that none is left.
      */
-    private static final String LOCK_PUBLICATIONS = """
+    private static final String LOCK_PUBLICATIONS = CitusSql.expand("""
             SELECT 1 FROM unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             JOIN publication ON publication.topic_id = ended.topic_id AND publication.id = ended.publication_id
-            WHERE (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
-              AND (:anyQueue OR ended.topic_id = :queueId OR ended.topic_id = ANY (:queueIds))
+            WHERE ${inShard(publication.topic_id)}
+              AND ${inShard(ended.topic_id)}
             ORDER BY publication.topic_id, publication.id FOR UPDATE OF publication
-            """;
+            """);
 
     /** Deletes the given publications if they have no pushes left. */
-    private static final String DELETE_PUBLICATIONS = """
+    private static final String DELETE_PUBLICATIONS = CitusSql.expand("""
             DELETE FROM publication
             USING unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
-            WHERE (:anyQueue OR publication.topic_id = :queueId OR publication.topic_id = ANY (:queueIds))
-              AND (:anyQueue OR ended.topic_id = :queueId OR ended.topic_id = ANY (:queueIds))
+            WHERE ${inShard(publication.topic_id)}
+              AND ${inShard(ended.topic_id)}
               AND publication.topic_id = ended.topic_id AND publication.id = ended.publication_id AND NOT EXISTS (
               SELECT 1 FROM push
-              WHERE (:anyQueue OR push.topic_id = :queueId OR push.topic_id = ANY (:queueIds))
+              WHERE ${inShard(push.topic_id)}
                 AND push.topic_id = publication.topic_id AND push.publication_id = publication.id)
-            """;
+            """);
 
     /**
      * Deletes up to {@code :limit} of a subscription's pushes, skipping locked rows. DELETE has no LIMIT, so a subquery
      * selects the rows by {@code ctid}, their physical position.
      */
-    private static final String DISCARD = """
-            DELETE FROM push WHERE (:anyQueue OR topic_id = :queueId OR topic_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+    private static final String DISCARD = CitusSql.expand("""
+            DELETE FROM push WHERE ${inShard(topic_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM push WHERE topic_id = :topicId AND subscription_id = :subscriptionId
               LIMIT :limit FOR UPDATE SKIP LOCKED))
             RETURNING topic_id, publication_id, subscription_id, due_at
-            """;
+            """);
 
     private record PublicationKey(long topicId, long publicationId) {}
 
@@ -218,7 +219,7 @@ class PushRepository {
         distribution.split(adds, Add::topicId).forEach(this::insert);
     }
 
-    private void insert(Part<Add> part) {
+    private void insert(QueuePartition<Add> part) {
         List<Add> adds = part.rows();
         List<Long> topicIds = adds.stream()
                 .flatMap(add -> add.publications().stream().map(publication -> add.topicId()))

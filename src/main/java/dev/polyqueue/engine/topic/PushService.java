@@ -9,7 +9,7 @@ import dev.polyqueue.engine.topic.PushChange.End;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
 import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;

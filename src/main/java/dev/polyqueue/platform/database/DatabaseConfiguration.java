@@ -1,11 +1,11 @@
 package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.message.batch.MessageWriter;
-import dev.polyqueue.engine.transaction.AnyNode;
+import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.transaction.Batch;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.DiskSpace;
-import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.engine.transaction.TransactionRetry;
@@ -54,7 +54,7 @@ class DatabaseConfiguration {
     DatabaseStatus databaseStatus(
             PoolSupervisor pool,
             ObjectProvider<DatabaseMaintenance> maintenance,
-            ObjectProvider<WorkerMonitor> workers) {
+            ObjectProvider<CitusWorkerMonitor> workers) {
         return new DatabaseStatus(
                 outage -> {
                     if (outage == Outage.READ_ONLY) {

@@ -1,9 +1,10 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.DiskSpace;
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.platform.database.CitusRepository.Answer;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;

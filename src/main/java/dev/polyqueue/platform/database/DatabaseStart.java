@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.platform.database.citus.CitusSetup;
 import dev.polyqueue.platform.postgres.Disk;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -83,8 +84,12 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     private void inspect(Database database) {
         try (Connection connection = database.connect()) {
             version = connection.getMetaData().getDatabaseMajorVersion();
-            hasCitus = Citus.isInstalled(connection);
-            Citus.check(database, connection, nodes);
+            hasCitus = CitusSetup.isInstalled(connection);
+            CitusSetup.findMistake(database.display(), connection, nodes,
+                            (node, timeout) -> database.at(List.of(node)).connect(Database.APPLICATION_NAME, timeout))
+                    .ifPresent(mistake -> {
+                        throw new DatabaseSetupException(mistake);
+                    });
         } catch (SQLException | DataAccessException e) {
             throw new DatabaseSetupException(
                     "Cannot query the database " + database.display() + ": " + e.getMessage(), e);

@@ -1,7 +1,8 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.platform.database.CitusRepository.Answer;
+import dev.polyqueue.platform.database.citus.CitusRepository;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.polyqueue.platform.database;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
-import dev.polyqueue.engine.transaction.AnyNode;
+import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.citus.Distribution;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;

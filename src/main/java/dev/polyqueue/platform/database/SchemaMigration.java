@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.platform.database.citus.CitusSetup;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
@@ -79,7 +80,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
         // Flyway needs a connection without the short deadlines of requests
         HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariDataSource.class);
         try (Connection connection = (pool == null ? dataSource : pool).getConnection()) {
-            boolean citus = Citus.isInstalled(connection);
+            boolean citus = CitusSetup.isInstalled(connection);
             MigrationTransaction.run(connection, TIMEOUT, citus, transaction -> migrate(flyway, transaction, citus));
         } catch (FlywayException | SQLException | DataAccessException | TransactionException e) {
             throw new DatabaseSetupException(explain(e), e);

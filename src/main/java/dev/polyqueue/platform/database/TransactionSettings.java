@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.transaction.AnyNode;
+import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Pacing;
-import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.ArrayList;
 import java.util.List;

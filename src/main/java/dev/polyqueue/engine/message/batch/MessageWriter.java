@@ -8,7 +8,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.engine.citus.Distribution;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;

@@ -21,7 +21,7 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
-import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.citus.Shard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.deadletter;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -9,9 +10,9 @@ import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.engine.transaction.Part;
-import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.citus.Shard;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -26,29 +27,30 @@ class DeadLetterRepository {
 
     // Of a message group, only the first message is ever received. Unless last_sequence has reached it, it has not
     // been.
-    private static final String ANY_DUE = """
+    private static final String ANY_DUE = CitusSql.expand("""
             SELECT source.position
             FROM unnest(:consumerGroupId::int4[], :kind::text[], :receives::int4[], :retention::int8[], :now::int8[])
                  WITH ORDINALITY AS source(consumer_group_id, kind, receives, retention, now, position)
             CROSS JOIN LATERAL (
               (SELECT 1 FROM delivery
-               WHERE source.kind = 'STANDARD' AND (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds::int8[]))
+               WHERE source.kind = 'STANDARD' AND ${inShard(queue_id)}
                  AND consumer_group_id = source.consumer_group_id AND receive_count > 0 AND bucket > 0 AND channel IS NULL
                  AND receive_count >= source.receives AND visible_at <= source.now AND visible_at < sent_at + source.retention
                ORDER BY receive_count, visible_at LIMIT 1)
               UNION ALL
               (SELECT 1 FROM fifo_message_group AS ready
-               WHERE source.kind = 'FIFO' AND (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds::int8[]))
+               WHERE source.kind = 'FIFO' AND ${inShard(queue_id)}
                  AND consumer_group_id = source.consumer_group_id AND ready_at <= source.now
                  AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
                  AND (SELECT receive_count >= source.receives AND visible_at < sent_at + source.retention FROM fifo_delivery
-                      WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds::int8[]))
+                      WHERE ${inShard(queue_id)}
                         AND consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group AND sequence = ready.first_sequence)
                ORDER BY ready_at, first_sequence LIMIT 1)) AS due
-            """;
+            """);
 
     // Here and in the next statement: if the consumer group is not active, its messages were purged or deleted.
-    private static final String LOCK_DUE = Part.HOLD_SHARD + """
+    private static final String LOCK_DUE = CitusSql.expand("""
+            ${holdShard}
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
             FROM (
               SELECT *, sum(octet_length(body) + coalesce(octet_length(attributes), 0)) OVER (ROWS UNBOUNDED PRECEDING) AS bytes
@@ -60,9 +62,10 @@ class DeadLetterRepository {
                   AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
                 ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS due) AS measured
             WHERE bytes <= :maxBytes
-            """;
+            """);
 
-    private static final String LOCK_DUE_GROUPS = Part.HOLD_SHARD + """
+    private static final String LOCK_DUE_GROUPS = CitusSql.expand("""
+            ${holdShard}
             SELECT message_group, first_sequence FROM fifo_message_group AS ready
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
               AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
@@ -75,7 +78,7 @@ class DeadLetterRepository {
                      AND sequence = ready.first_sequence)
               AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
-            """;
+            """);
 
     private static final String DUE_HEADS = """
             SELECT * FROM (
@@ -158,7 +161,7 @@ class DeadLetterRepository {
         distribution.split(rows, row -> row.queue().id()).forEach(part -> insert(part, now));
     }
 
-    private void insert(Part<Arrival> part, long now) {
+    private void insert(QueuePartition<Arrival> part, long now) {
         List<Arrival> rows = part.rows();
         part.sql(jdbc, part.insert(INSERT))
                 .param("queueIds", longs(rows, row -> row.queue().id()))

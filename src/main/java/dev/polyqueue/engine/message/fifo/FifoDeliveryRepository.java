@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -14,8 +15,8 @@ import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import dev.polyqueue.engine.sql.BoundStatement;
 import dev.polyqueue.engine.sql.Pipeline;
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -61,16 +62,16 @@ public class FifoDeliveryRepository {
                     unnest(:attributes::bytea[]), unnest(:body::bytea[]))
             """;
 
-    private static final String ORIGINALS = """
+    private static final String ORIGINALS = CitusSql.expand("""
             SELECT duplicate.position, original.id, original.sequence
             FROM unnest(:consumerGroupId::int4[], :scope::text[], :deduplication::text[])
                  WITH ORDINALITY AS duplicate(consumer_group_id, scope, deduplication, position)
             CROSS JOIN LATERAL (
               SELECT id, sequence FROM fifo_deduplication
-              WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = duplicate.consumer_group_id
+              WHERE ${inPartition(queue_id)} AND consumer_group_id = duplicate.consumer_group_id
                 AND scope = duplicate.scope AND deduplication = duplicate.deduplication
               LIMIT 1) AS original
-            """;
+            """);
 
     private static final String HEADS = """
             SELECT head.message_group, head.sequence, head.id, head.visible_at, head.sent_at,
@@ -84,59 +85,59 @@ public class FifoDeliveryRepository {
             ORDER BY ready.position, head.sequence
             """;
 
-    private static final String CLAIM = """
+    private static final String CLAIM = CitusSql.expand("""
             UPDATE fifo_delivery AS message
             SET visible_at = :hiddenUntil, receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
-            WHERE (:anyQueue OR message.queue_id = :queueId) AND message.queue_id = key.queue_id
+            WHERE ${inPartition(message.queue_id)} AND message.queue_id = key.queue_id
               AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
-            """;
+            """);
 
-    private static final String DELETE_IN_FLIGHT = """
+    private static final String DELETE_IN_FLIGHT = CitusSql.expand("""
             DELETE FROM fifo_delivery AS message
             USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[],
                          :visibleAt::int8[], :now::int8[]) AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now)
-            WHERE (:anyQueue OR message.queue_id = :queueId) AND message.queue_id = key.queue_id
+            WHERE ${inPartition(message.queue_id)} AND message.queue_id = key.queue_id
               AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
               AND message.receive_count = key.receives AND message.visible_at > key.now AND key.visible_at IN (0, message.visible_at)
             RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
-            """;
+            """);
 
-    private static final String HIDE_IN_FLIGHT = """
+    private static final String HIDE_IN_FLIGHT = CitusSql.expand("""
             UPDATE fifo_delivery AS message SET visible_at = key.hidden_until
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[],
                         :visibleAt::int8[], :now::int8[], :hiddenUntil::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now, hidden_until)
-            WHERE (:anyQueue OR message.queue_id = :queueId) AND message.queue_id = key.queue_id
+            WHERE ${inPartition(message.queue_id)} AND message.queue_id = key.queue_id
               AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
               AND message.receive_count = key.receives AND message.visible_at > key.now AND key.visible_at IN (0, message.visible_at)
             RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
-            """;
+            """);
 
-    private static final String DELETE = """
+    private static final String DELETE = CitusSql.expand("""
             DELETE FROM fifo_delivery AS message
             USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
-            WHERE (:anyQueue OR message.queue_id = :queueId) AND message.queue_id = key.queue_id
+            WHERE ${inPartition(message.queue_id)} AND message.queue_id = key.queue_id
               AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
-            """;
+            """);
 
     private static final String REMOVE = DELETE + """
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
             """;
 
-    private static final String EXISTING = """
+    private static final String EXISTING = CitusSql.expand("""
             SELECT message.queue_id, message.consumer_group_id, message.message_group, message.sequence
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON message.queue_id = key.queue_id AND message.consumer_group_id = key.consumer_group_id
               AND message.message_group = key.message_group AND message.sequence = key.sequence
-            WHERE :anyQueue OR message.queue_id = :queueId
-            """;
+            WHERE ${inPartition(message.queue_id)}
+            """);
 
     /** The message that was accepted with a deduplication ID. */
     record Original(long id, long sequence) {}
@@ -238,7 +239,7 @@ public class FifoDeliveryRepository {
                 .toList();
     }
 
-    private static BoundStatement inserting(Part<NewFifoDelivery> part) {
+    private static BoundStatement inserting(QueuePartition<NewFifoDelivery> part) {
         List<NewFifoDelivery> rows = part.rows();
         return withRows(INSERT, part)
                 .param("messageGroup", texts(rows, row -> row.group().name()))
@@ -339,11 +340,11 @@ public class FifoDeliveryRepository {
         return existing;
     }
 
-    private Stream<Part<NewFifoDelivery>> split(List<NewFifoDelivery> rows) {
+    private Stream<QueuePartition<NewFifoDelivery>> split(List<NewFifoDelivery> rows) {
         return distribution.split(rows, row -> row.group().queueId()).stream();
     }
 
-    private static BoundStatement withRows(String insert, Part<NewFifoDelivery> part) {
+    private static BoundStatement withRows(String insert, QueuePartition<NewFifoDelivery> part) {
         List<NewFifoDelivery> rows = part.rows();
         return part.bind(part.insert(insert))
                 .param("queueIds", longs(rows, row -> row.group().queueId()))
@@ -352,7 +353,7 @@ public class FifoDeliveryRepository {
                 .param("sequence", longs(rows, NewFifoDelivery::sequence));
     }
 
-    private static BoundStatement withReceipts(String sql, Part<Settlement> part, Consumer<Received> settled) {
+    private static BoundStatement withReceipts(String sql, QueuePartition<Settlement> part, Consumer<Received> settled) {
         List<Settlement> rows = part.rows();
         List<FifoKey> keys =
                 rows.stream().map(each -> FifoKey.of(each.receipt())).toList();

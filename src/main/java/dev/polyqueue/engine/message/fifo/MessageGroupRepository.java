@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -12,8 +13,8 @@ import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import dev.polyqueue.engine.sql.BoundStatement;
 import dev.polyqueue.engine.sql.Pipeline;
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,37 +36,39 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class MessageGroupRepository {
 
-    private static final String LOCK_CONSUMER_GROUPS = Part.HOLD_SHARD + """
+    private static final String LOCK_CONSUMER_GROUPS = CitusSql.expand("""
+            ${holdShard}
             SELECT wanted.consumer_group_id, active.queue_version
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[]) AS wanted(queue_id, consumer_group_id)
             CROSS JOIN LATERAL (
               SELECT queue_version FROM active_consumer_group
-              WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = wanted.queue_id AND consumer_group_id = wanted.consumer_group_id
+              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id AND consumer_group_id = wanted.consumer_group_id
               FOR NO KEY UPDATE) AS active
-            """;
+            """);
 
     // The snapshot is older than the lock, but has every message: nobody appends without the lock of the consumer
     // group. Whether all have been removed since is told by the locked row.
-    private static final String LOCK = """
+    private static final String LOCK = CitusSql.expand("""
             SELECT wanted.position, latest.version, latest.last_sequence,
                    CASE WHEN wanted.appending AND latest.ready_at < 9000000000000000000 THEN (
                      SELECT sequence FROM fifo_delivery
-                     WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id
+                     WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id
                        AND message_group = wanted.message_group AND sequence >= latest.first_sequence
                      ORDER BY sequence DESC LIMIT 1) END
             FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :appending::bool[])
                  WITH ORDINALITY AS wanted(consumer_group_id, message_group, appending, position)
             CROSS JOIN LATERAL (
               SELECT version, ready_at, first_sequence, last_sequence FROM fifo_message_group
-              WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
+              WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE) AS latest
-            """;
+            """);
 
-    private static final String TRY_LOCK_CONSUMER_GROUP = Part.HOLD_SHARD + """
+    private static final String TRY_LOCK_CONSUMER_GROUP = CitusSql.expand("""
+            ${holdShard}
             SELECT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                            FOR NO KEY UPDATE SKIP LOCKED),
                    EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
-            """;
+            """);
 
     private static final String TRY_LOCK = """
             SELECT bool_and(
@@ -78,13 +81,14 @@ public class MessageGroupRepository {
             FROM unnest(:messageGroup::text[]) AS wanted(name)
             """;
 
-    private static final String LOCK_READY = Part.HOLD_SHARD + """
+    private static final String LOCK_READY = CitusSql.expand("""
+            ${holdShard}
             SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
               AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now AND ready_at < 9000000000000000000
               AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
-            """;
+            """);
 
     private static final String SET_HEADS = """
             INSERT INTO fifo_message_group AS known (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence, last_sequence)
@@ -96,7 +100,7 @@ public class MessageGroupRepository {
             """;
 
     // A ready_at of 9000000000000000000 and more says that the message group is empty, and since when.
-    private static final String UPDATE_HEADS = """
+    private static final String UPDATE_HEADS = CitusSql.expand("""
             WITH head AS MATERIALIZED (
               SELECT latest.queue_id, changed.consumer_group_id, changed.message_group, latest.version,
                      coalesce(message.sequence, latest.first_sequence) AS sequence,
@@ -110,22 +114,22 @@ public class MessageGroupRepository {
                    AS changed(consumer_group_id, message_group, now)
               CROSS JOIN LATERAL (
                 SELECT queue_id, version, ready_at, first_sequence FROM fifo_message_group
-                WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = changed.consumer_group_id
+                WHERE ${inPartition(queue_id)} AND consumer_group_id = changed.consumer_group_id
                   AND message_group = changed.message_group
                 ORDER BY version DESC LIMIT 1) AS latest
               LEFT JOIN LATERAL (
                 SELECT sequence, visible_at FROM fifo_delivery
-                WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = changed.consumer_group_id
+                WHERE ${inPartition(queue_id)} AND consumer_group_id = changed.consumer_group_id
                   AND message_group = changed.message_group AND sequence >= latest.first_sequence
                 ORDER BY sequence LIMIT 1) AS message ON true)
             UPDATE fifo_message_group
             SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence
             FROM head
-            WHERE (:anyQueue OR fifo_message_group.queue_id = :queueId) AND fifo_message_group.queue_id = head.queue_id
+            WHERE ${inPartition(fifo_message_group.queue_id)} AND fifo_message_group.queue_id = head.queue_id
               AND fifo_message_group.consumer_group_id = head.consumer_group_id AND fifo_message_group.message_group = head.message_group
               AND fifo_message_group.version = head.version
               AND (head.next_ready_at, head.sequence) <> (fifo_message_group.ready_at, fifo_message_group.first_sequence)
-            """;
+            """);
 
     /**
      * A message group whose first message is visible.
@@ -175,7 +179,7 @@ public class MessageGroupRepository {
                 .distinct()
                 .sorted(MessageGroupKey.ORDER)
                 .toList();
-        List<Part<MessageGroupKey>> parts = distribution.split(sorted, MessageGroupKey::queueId);
+        List<QueuePartition<MessageGroupKey>> parts = distribution.split(sorted, MessageGroupKey::queueId);
         MessageGroupLocks locks = new MessageGroupLocks();
         pipeline.run(
                 parts.stream().map(part -> lockConsumerGroups(part, locks)).toList(),
@@ -183,7 +187,7 @@ public class MessageGroupRepository {
         return locks;
     }
 
-    private static BoundStatement lockConsumerGroups(Part<MessageGroupKey> part, MessageGroupLocks locks) {
+    private static BoundStatement lockConsumerGroups(QueuePartition<MessageGroupKey> part, MessageGroupLocks locks) {
         Map<Integer, Long> queueIds = new TreeMap<>();
         part.rows().forEach(group -> queueIds.put(group.consumerGroupId(), group.queueId()));
         return part.bind(LOCK_CONSUMER_GROUPS)
@@ -193,7 +197,7 @@ public class MessageGroupRepository {
     }
 
     private static BoundStatement lockGroups(
-            Part<MessageGroupKey> part, Set<MessageGroupKey> appending, MessageGroupLocks locks) {
+            QueuePartition<MessageGroupKey> part, Set<MessageGroupKey> appending, MessageGroupLocks locks) {
         return withGroups(LOCK, part)
                 .param("appending", booleans(part.rows(), appending::contains))
                 .onRow(row -> {
@@ -276,7 +280,7 @@ public class MessageGroupRepository {
                 .toList();
     }
 
-    private static BoundStatement withGroups(String sql, Part<MessageGroupKey> part) {
+    private static BoundStatement withGroups(String sql, QueuePartition<MessageGroupKey> part) {
         return part.bind(sql)
                 .param("consumerGroupId", ints(part.rows(), MessageGroupKey::consumerGroupId))
                 .param("messageGroup", texts(part.rows(), MessageGroupKey::name));

@@ -1,12 +1,13 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.Receipt;
-import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.citus.QueuePartition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -26,10 +27,11 @@ class ReceiveAttemptRepository {
 
     private static final long KEPT_MILLIS = 300_000;
 
-    private static final String FIND = Part.HOLD_SHARD + """
+    private static final String FIND = CitusSql.expand("""
+            ${holdShard}
             SELECT receipts FROM receive_attempt
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
-            """;
+            """);
 
     private static final String SAVE = """
             INSERT INTO receive_attempt (queue_id, consumer_group_id, attempt_id, expires_at, receipts)
@@ -40,7 +42,7 @@ class ReceiveAttemptRepository {
 
     // A message that was hidden, received or deleted since is missing. If all together are too large, their contents
     // are not read.
-    private static final String READ = """
+    private static final String READ = CitusSql.expand("""
             SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source,
                    CASE WHEN bytes <= :maxBytes THEN attributes END, CASE WHEN bytes <= :maxBytes THEN body ELSE '' END, bytes
             FROM (
@@ -51,9 +53,9 @@ class ReceiveAttemptRepository {
               JOIN fifo_delivery AS message ON message.queue_id = receipt.queue_id AND message.consumer_group_id = receipt.consumer_group_id
                 AND message.message_group = receipt.message_group AND message.sequence = receipt.sequence
                 AND message.receive_count = receipt.receives AND message.visible_at = :hiddenUntil
-              WHERE :anyQueue OR message.queue_id = :queueId) AS untouched
+              WHERE ${inPartition(message.queue_id)}) AS untouched
             ORDER BY position
-            """;
+            """);
 
     /**
      * What a receive has returned.
@@ -96,7 +98,7 @@ class ReceiveAttemptRepository {
      */
     List<FifoRow> untouched(Stored attempt, long maxBytes) {
         List<Receipt> receipts = attempt.receipts();
-        return new Part<>(receipts, receipts.get(0).queueId(), false)
+        return new QueuePartition<>(receipts, receipts.get(0).queueId(), false)
                 .sql(jdbc, READ)
                 .param("queueIds", longs(receipts, Receipt::queueId))
                 .param("consumerGroupId", ints(receipts, Receipt::consumerGroupId))

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.maintenance;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -7,8 +8,8 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.engine.transaction.Part;
-import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.citus.Shard;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,64 +38,65 @@ class MessageMaintenanceRepository {
      * Deletes messages that have been visible for longer than the retention period, whenever they were sent. Leaves those of MNS that
      * became dead letters before they expired, and have not moved yet, as after an outage.
      */
-    private static final String EXPIRED = """
+    private static final String EXPIRED = CitusSql.expand("""
             WITH gone AS (
-              DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+              DELETE FROM delivery WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
                 SELECT expired.row_id
                 FROM unnest(:consumerGroupId::int4[], :now::int8[], :retention::int8[], :deadLetterAfter::int4[])
                      AS kept(consumer_group_id, now, retention, dead_letter_after)
                 CROSS JOIN LATERAL (
                   WITH RECURSIVE walk AS (
                     (SELECT bucket FROM delivery
-                     WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = kept.consumer_group_id
+                     WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
                      ORDER BY consumer_group_id, bucket LIMIT 1)
                     UNION ALL
                     SELECT (SELECT bucket FROM delivery
-                            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                            WHERE ${inShard(queue_id)}
                               AND consumer_group_id = kept.consumer_group_id AND bucket > walk.bucket
                             ORDER BY consumer_group_id, bucket LIMIT 1)
                     FROM walk WHERE walk.bucket IS NOT NULL)
                   SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM delivery
-                  WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                  WHERE ${inShard(queue_id)}
                     AND consumer_group_id = kept.consumer_group_id AND bucket = used.bucket AND visible_at <= kept.now - kept.retention
                     AND NOT (receive_count >= kept.dead_letter_after AND visible_at < sent_at + kept.retention)
                   ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired))
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
-            """;
+            """);
 
     /**
      * Locks message groups whose first message has expired. In MNS, a message may be delayed for days beyond its expiry,
      * and must not block its group for so long.
      */
-    private static final String LOCK_EXPIRED_GROUPS = Part.HOLD_SHARD + """
+    private static final String LOCK_EXPIRED_GROUPS = CitusSql.expand("""
+            ${holdShard}
             SELECT locked.* FROM (
               SELECT DISTINCT expired.consumer_group_id, expired.message_group
               FROM unnest(:consumerGroupId::int4[], :now::int8[], :retention::int8[], :mns::bool[]) AS kept(consumer_group_id, now, retention, mns)
               CROSS JOIN LATERAL (
                 (SELECT consumer_group_id, message_group FROM fifo_message_group
-                 WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = kept.consumer_group_id
+                 WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
                    AND ready_at <= kept.now - kept.retention AND ready_at < 9000000000000000000
                  ORDER BY ready_at LIMIT :limit)
                 UNION ALL
                 (SELECT consumer_group_id, message_group FROM fifo_message_group AS blocked
-                 WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = kept.consumer_group_id
+                 WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
                    AND kept.mns AND ready_at > kept.now AND ready_at < 9000000000000000000
                    AND (SELECT sent_at FROM fifo_delivery
-                        WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                        WHERE ${inShard(queue_id)}
                           AND consumer_group_id = blocked.consumer_group_id AND message_group = blocked.message_group
                           AND sequence = blocked.first_sequence) <= kept.now - kept.retention
                  ORDER BY ready_at LIMIT :limit)) AS expired
               ORDER BY expired.consumer_group_id, expired.message_group) AS wanted
             CROSS JOIN LATERAL (
               SELECT consumer_group_id, message_group FROM fifo_message_group
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              WHERE ${inShard(queue_id)}
                 AND consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS locked
             LIMIT :limit
-            """;
+            """);
 
     /** Deletes the expired messages of a locked message group, except dead letters as in {@link #EXPIRED}. */
     private static final String EXPIRED_FIFO = """
@@ -107,16 +109,16 @@ class MessageMaintenanceRepository {
             """;
 
     /** Removes message groups that have been empty for a while. */
-    private static final String EMPTY_GROUPS = """
-            DELETE FROM fifo_message_group WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+    private static final String EMPTY_GROUPS = CitusSql.expand("""
+            DELETE FROM fifo_message_group WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT empty.row_id FROM unnest(:consumerGroupId::int4[]) AS kept(consumer_group_id)
               CROSS JOIN LATERAL (
                 SELECT ctid AS row_id FROM fifo_message_group
-                WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND consumer_group_id = kept.consumer_group_id
+                WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
                   AND ready_at > 9000000000000000000 + :from AND ready_at <= 9000000000000000000 + :until
                   AND ready_at >= 9000000000000000000
                 ORDER BY ready_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS empty))
-            """;
+            """);
 
     private static final String QUEUES_WITH_DISCARDED =
             "SELECT DISTINCT queue_id FROM discarded_consumer_group WHERE since <= :until";
@@ -137,48 +139,48 @@ class MessageMaintenanceRepository {
                     "moved_delivery",
                     "receive_attempt")
             .map("""
-                    DELETE FROM %1$s WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
+                    DELETE FROM %1$s WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
                       SELECT ctid FROM %1$s WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId LIMIT :limit))
                     """::formatted)
             .toList();
 
     /** Deletes some payloads of a deleted queue. */
-    private static final String DISCARDED_PAYLOADS = """
+    private static final String DISCARDED_PAYLOADS = CitusSql.expand("""
             DELETE FROM payload
-            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+            WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM payload
               WHERE queue_id = :queueId AND NOT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId)
               LIMIT :limit))
-            """;
+            """);
 
     private static final String FORGET_GROUP =
             "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :consumerGroupId";
 
-    private static final String OLD_DEDUPLICATION = """
-            DELETE FROM fifo_deduplication WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+    private static final String OLD_DEDUPLICATION = CitusSql.expand("""
+            DELETE FROM fifo_deduplication WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM fifo_deduplication
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND expires_at > :from AND expires_at <= :until
+              WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
-            """;
+            """);
 
-    private static final String OLD_ATTEMPTS = """
-            DELETE FROM receive_attempt WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND ctid = ANY (ARRAY(
+    private static final String OLD_ATTEMPTS = CitusSql.expand("""
+            DELETE FROM receive_attempt WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM receive_attempt
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND expires_at > :from AND expires_at <= :until
+              WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
-            """;
+            """);
 
     /** The next entries of moved_delivery, and whether each delivery is still at that position. */
-    private static final String MOVES = """
+    private static final String MOVES = CitusSql.expand("""
             SELECT queue_id, consumer_group_id, id, EXISTS (
               SELECT 1 FROM delivery
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              WHERE ${inShard(queue_id)}
                 AND delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
                 AND delivery.visible_at = moved_delivery.visible_at AND delivery.id = moved_delivery.id)
             FROM moved_delivery
-            WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND (consumer_group_id, id) > (:consumerGroupId, :id)
+            WHERE ${inShard(queue_id)} AND (consumer_group_id, id) > (:consumerGroupId, :id)
             ORDER BY consumer_group_id, id LIMIT :limit
-            """;
+            """);
 
     /** Deletes an entry of moved_delivery if its delivery is still not at that position. */
     private static final String OLD_MOVE = """
@@ -190,10 +192,10 @@ class MessageMaintenanceRepository {
                 AND delivery.id = moved_delivery.id)
             """;
 
-    private static final String NEXT_WITH_PAYLOADS = """
-            SELECT queue_id FROM payload WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds)) AND queue_id > :after
+    private static final String NEXT_WITH_PAYLOADS = CitusSql.expand("""
+            SELECT queue_id FROM payload WHERE ${inShard(queue_id)} AND queue_id > :after
             ORDER BY queue_id LIMIT 1
-            """;
+            """);
 
     /** Deletes the payloads of a queue for which none of its consumer groups has a delivery. Reads each of the two tables once. */
     private static final String SETTLED_PAYLOADS = """

@@ -8,9 +8,9 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Mov
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.transaction.CommitOrder;
-import dev.polyqueue.engine.transaction.Shard;
-import dev.polyqueue.engine.transaction.Shards;
-import dev.polyqueue.engine.transaction.Shards.Results;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.Shards.Results;
 import dev.polyqueue.engine.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
@@ -15,7 +16,7 @@ import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
-import dev.polyqueue.engine.transaction.Shard;
+import dev.polyqueue.engine.citus.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,13 +33,13 @@ class MessageQueryRepository {
     // bucket to that of the next, however many deliveries each has.
 
     // Steps only through the buckets of channels: the first entry of any other may lie behind a million dead ones.
-    private static final String NEXT_VISIBLE = """
+    private static final String NEXT_VISIBLE = CitusSql.expand("""
             SELECT waiting.position, min(next.visible_at)
             FROM unnest(:position::int4[], :consumerGroupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
                  AS waiting(position, consumer_group_id, bucketing, bucket, after, until)
             CROSS JOIN LATERAL (
               (SELECT ready_at AS visible_at FROM fifo_message_group
-               WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+               WHERE ${inShard(queue_id)}
                  AND waiting.bucketing = 'FIFO' AND consumer_group_id = waiting.consumer_group_id
                  AND ready_at > waiting.after AND ready_at <= waiting.until AND ready_at < 9000000000000000000
                ORDER BY ready_at LIMIT 1)
@@ -58,18 +59,18 @@ class MessageQueryRepository {
                      UNION ALL
                      SELECT following.bucket FROM walk CROSS JOIN LATERAL (
                        SELECT bucket FROM delivery
-                       WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                       WHERE ${inShard(queue_id)}
                          AND consumer_group_id = waiting.consumer_group_id AND bucket > walk.bucket AND bucket <= buckets.high
                        ORDER BY bucket LIMIT 1) AS following)
                    SELECT bucket::int4 FROM walk WHERE bucket >= buckets.low) AS channels
                  WHERE waiting.bucketing = 'ANY_CHANNEL') AS used(bucket)
                CROSS JOIN LATERAL (
                  SELECT visible_at FROM delivery
-                 WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                 WHERE ${inShard(queue_id)}
                    AND consumer_group_id = waiting.consumer_group_id AND bucket = used.bucket
                    AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1) AS earliest)) AS next
             GROUP BY waiting.position
-            """;
+            """);
 
     private static final String CHANNELS = """
             SELECT next.channel FROM (

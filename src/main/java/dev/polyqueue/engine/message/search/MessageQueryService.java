@@ -13,9 +13,9 @@ import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.engine.transaction.Shard;
-import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -12,8 +13,8 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Shard;
-import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -40,7 +41,7 @@ class QueueDepthRepository implements QueueDepths {
      * For standard queues the index alone is enough. But an id has the real time of sending, so the rows are read if
      * the account has another clock.
      */
-    private static final String DEPTHS = """
+    private static final String DEPTHS = CitusSql.expand("""
             SELECT counted.queue,
                    coalesce(sum(counts.visible) FILTER (WHERE NOT counted.dead_letters), 0),
                    coalesce(sum(counts.in_flight) FILTER (WHERE NOT counted.dead_letters), 0),
@@ -50,15 +51,15 @@ class QueueDepthRepository implements QueueDepths {
                    sum(counts.blocked),
                    min(CASE WHEN counted.own_clock THEN :now - counted.now + least(
                      (SELECT min(sent_at) FROM delivery
-                      WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                      WHERE ${inShard(queue_id)}
                         AND consumer_group_id = counted.consumer_group_id),
                      (SELECT min(sent_at) FROM fifo_delivery
-                      WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                      WHERE ${inShard(queue_id)}
                         AND consumer_group_id = counted.consumer_group_id)) END),
                    sum(CASE WHEN counted.fair AND counts.in_flight >= :noisyMessages THEN (
                      SELECT count(*) FROM (
                        SELECT FROM delivery
-                       WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                       WHERE ${inShard(queue_id)}
                          AND consumer_group_id = counted.consumer_group_id AND bucket = -3 AND visible_at > counted.now
                        GROUP BY message_group_hash
                        HAVING count(*) >= :noisyMessages AND count(*) * :noisyOneIn > counts.in_flight) AS noisy) END)
@@ -70,21 +71,21 @@ class QueueDepthRepository implements QueueDepths {
                      count(*) FILTER (WHERE visible_at > counted.now AND receive_count = 0) AS delayed, min(id) AS oldest,
                      0 AS blocked
               FROM delivery
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              WHERE ${inShard(queue_id)}
                 AND NOT counted.fifo AND consumer_group_id = counted.consumer_group_id
               UNION ALL
               SELECT count(*) FILTER (WHERE visible_at <= counted.now),
                      count(*) FILTER (WHERE visible_at > counted.now AND receive_count > 0),
                      count(*) FILTER (WHERE visible_at > counted.now AND receive_count = 0), min(id),
                      (SELECT count(*) FROM fifo_message_group
-                      WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+                      WHERE ${inShard(queue_id)}
                         AND counted.fifo AND consumer_group_id = counted.consumer_group_id
                         AND ready_at > counted.now AND ready_at < 9000000000000000000)
               FROM fifo_delivery
-              WHERE (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))
+              WHERE ${inShard(queue_id)}
                 AND counted.fifo AND consumer_group_id = counted.consumer_group_id) AS counts
             GROUP BY counted.queue
-            """;
+            """);
 
     private static final String MOVES =
             "SELECT queue_id, moved, to_move FROM move_task WHERE status IN ('RUNNING', 'CANCELLING')";

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
@@ -20,8 +21,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.sql.BoundStatement;
 import dev.polyqueue.engine.sql.Pipeline;
 import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.engine.transaction.Distribution;
-import dev.polyqueue.engine.transaction.Part;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -66,7 +67,7 @@ public class DeliveryRepository {
     // at the first released delivery. PostgreSQL knows the size of a body without reading it. If the consumer group
     // is not active, it was purged or removed, perhaps by another server. Messages that are too large for this
     // server are skipped.
-    private static final String LOCK_VISIBLE = """
+    private static final String LOCK_VISIBLE = CitusSql.expand("""
             SELECT found.*, search.number
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :channel::text[], :releases::bool[], :now::int8[], :wanted::int4[],
                         :lastScan::int4[], :scans::int4[])
@@ -78,29 +79,29 @@ public class DeliveryRepository {
                 SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
                        coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
                                 (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0) FROM payload
-                                 WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = search.queue_id AND id = delivery.id)) AS bytes,
+                                 WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id AND id = delivery.id)) AS bytes,
                        message_group_hash
                 FROM delivery
-                WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = search.consumer_group_id AND bucket = (:bucket::int4[])[scan]
+                WHERE ${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id AND bucket = (:bucket::int4[])[scan]
                   AND (visible_at, id) >= (
                     least((:startVisibleAt::int8[])[scan], CASE WHEN search.releases THEN (
                       SELECT min(visible_at) FROM delivery
-                      WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id + 0 = search.consumer_group_id
+                      WHERE ${inPartition(queue_id)} AND consumer_group_id + 0 = search.consumer_group_id
                         AND bucket = (:bucket::int4[])[scan] AND receive_count > 0 AND visible_at <= sent_at) END),
                     (:startId::int8[])[scan])
                   AND visible_at <= search.now AND (search.channel IS NULL OR channel = search.channel)
                   AND coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
                                (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0) FROM payload
-                                WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = search.queue_id AND id = delivery.id), 0)
+                                WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id AND id = delivery.id), 0)
                       <= :maxMessageBytes
                 ORDER BY visible_at, id LIMIT search.wanted FOR UPDATE SKIP LOCKED) AS visible
               WHERE EXISTS (
                 SELECT 1 FROM active_consumer_group
-                WHERE (:anyQueue OR queue_id = :queueId) AND queue_id = search.queue_id AND consumer_group_id = search.consumer_group_id)
+                WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id AND consumer_group_id = search.consumer_group_id)
               LIMIT search.wanted) AS found
-            """;
+            """);
 
-    private static final String CLAIM = """
+    private static final String CLAIM = CitusSql.expand("""
             WITH claimed AS (
               UPDATE delivery
               SET bucket = key.next_bucket, visible_at = key.hidden_until, receive_count = receive_count + 1,
@@ -108,7 +109,7 @@ public class DeliveryRepository {
               FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :nextBucket::int4[],
                           :hiddenUntil::int8[], :now::int8[])
                    AS key(queue_id, consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now)
-              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.queue_id = key.queue_id
+              WHERE ${inPartition(delivery.queue_id)} AND delivery.queue_id = key.queue_id
                 AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*)
@@ -116,57 +117,58 @@ public class DeliveryRepository {
                    coalesce(claimed.attributes, shared.attributes), coalesce(claimed.body, shared.body), queue_id, consumer_group_id
             FROM claimed LEFT JOIN LATERAL (
               SELECT attributes, body FROM payload
-              WHERE claimed.body IS NULL AND (:anyQueue OR queue_id = :queueId) AND queue_id = claimed.queue_id AND id = claimed.id
+              WHERE claimed.body IS NULL AND ${inPartition(queue_id)} AND queue_id = claimed.queue_id AND id = claimed.id
               LIMIT 1) AS shared ON true
-            """;
+            """);
 
-    private static final String DELETE = """
+    private static final String DELETE = CitusSql.expand("""
             WITH deleted AS (
               DELETE FROM delivery
               USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[])
                     AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives)
-              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.queue_id = key.queue_id
+              WHERE ${inPartition(delivery.queue_id)} AND delivery.queue_id = key.queue_id
                 AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
                 AND (key.receives < 0 OR delivery.receive_count = key.receives)
               RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.id),
             forgotten AS (
               DELETE FROM moved_delivery USING deleted
-              WHERE (:anyQueue OR moved_delivery.queue_id = :queueId) AND moved_delivery.queue_id = deleted.queue_id
+              WHERE ${inPartition(moved_delivery.queue_id)} AND moved_delivery.queue_id = deleted.queue_id
                 AND moved_delivery.consumer_group_id = deleted.consumer_group_id AND moved_delivery.id = deleted.id)
             SELECT queue_id, consumer_group_id, id FROM deleted
-            """;
+            """);
 
-    private static final String HIDE = """
+    private static final String HIDE = CitusSql.expand("""
             UPDATE delivery SET visible_at = key.hidden_until
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[],
                         :hiddenUntil::int8[]) AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until)
-            WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.queue_id = key.queue_id
+            WHERE ${inPartition(delivery.queue_id)} AND delivery.queue_id = key.queue_id
               AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
               AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               AND (key.receives < 0 OR delivery.receive_count = key.receives)
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
-            """;
+            """);
 
-    private static final String FIND_MOVED = """
+    private static final String FIND_MOVED = CitusSql.expand("""
             SELECT moved.queue_id, moved.consumer_group_id, moved.bucket, moved.visible_at, moved.id
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :id::int8[]) AS wanted(queue_id, consumer_group_id, id)
             JOIN moved_delivery AS moved USING (queue_id, consumer_group_id, id)
-            WHERE :anyQueue OR moved.queue_id = :queueId
-            """;
+            WHERE ${inPartition(moved.queue_id)}
+            """);
 
-    private static final String TRY_LOCK_TARGET = Part.HOLD_SHARD + """
+    private static final String TRY_LOCK_TARGET = CitusSql.expand("""
+            ${holdShard}
             SELECT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                            FOR KEY SHARE SKIP LOCKED),
                    EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
-            """;
+            """);
 
-    private static final String DEAD_LETTER = """
+    private static final String DEAD_LETTER = CitusSql.expand("""
             WITH removed AS (
               DELETE FROM delivery
               USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                     AS key(queue_id, consumer_group_id, bucket, visible_at, id)
-              WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.queue_id = key.queue_id
+              WHERE ${inPartition(delivery.queue_id)} AND delivery.queue_id = key.queue_id
                 AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
                 AND delivery.visible_at = key.visible_at AND delivery.id = key.id
               RETURNING delivery.*)
@@ -176,12 +178,12 @@ public class DeliveryRepository {
                    removed.receive_count, removed.first_received_at, :source, removed.channel, removed.message_group_hash,
                    removed.attributes, removed.body
             FROM removed
-            """;
+            """);
 
     // Locks the row of the dead-letter group, because messages moved there during a purge would be lost.
-    private static final String MOVE_EXHAUSTED = """
+    private static final String MOVE_EXHAUSTED = CitusSql.expand("""
             WITH removed AS (
-              DELETE FROM delivery WHERE (:anyQueue OR queue_id = :queueId) AND ctid = ANY (ARRAY(
+              DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
                 SELECT ctid FROM delivery
                 WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND visible_at <= :now AND receive_count >= :maxReceiveCount
                   AND EXISTS (SELECT 1 FROM active_consumer_group
@@ -194,19 +196,19 @@ public class DeliveryRepository {
                    channel, attributes, body
             FROM removed
             RETURNING id
-            """;
+            """);
 
-    private static final String PURGE_CHANNEL = """
+    private static final String PURGE_CHANNEL = CitusSql.expand("""
             DELETE FROM delivery
             USING unnest(:consumerGroupId::int4[]) AS consumer_group(consumer_group_id),
                   unnest(:bucket::int4[], :channel::text[]) AS channel(bucket, name)
-            WHERE (:anyQueue OR delivery.queue_id = :queueId) AND delivery.consumer_group_id = consumer_group.consumer_group_id
+            WHERE ${inPartition(delivery.queue_id)} AND delivery.consumer_group_id = consumer_group.consumer_group_id
               AND delivery.bucket = channel.bucket AND delivery.channel = channel.name
-            """;
+            """);
 
     // Steps through the index from the first entry of one bucket to that of the next, however many deliveries each has.
     // Leaves out bucket 0, whose dead entries only a watermark gets past.
-    private static final String VISIBLE_CHANNELS = """
+    private static final String VISIBLE_CHANNELS = CitusSql.expand("""
             SELECT used.bucket, wanted.consumer_group_id
             FROM unnest(:consumerGroupId::int4[], :now::int8[]) AS wanted(consumer_group_id, now)
             CROSS JOIN (VALUES (-2147483648, -1), (1, 2147483647)) AS buckets(low, high)
@@ -216,16 +218,16 @@ public class DeliveryRepository {
                 UNION ALL
                 SELECT next.bucket FROM walk CROSS JOIN LATERAL (
                   SELECT bucket FROM delivery
-                  WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id
+                  WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id
                     AND bucket > walk.bucket AND bucket <= buckets.high
                   ORDER BY bucket LIMIT 1) AS next)
               SELECT bucket FROM walk WHERE bucket >= buckets.low) AS used
             CROSS JOIN LATERAL (
               SELECT 1 FROM delivery
-              WHERE (:anyQueue OR queue_id = :queueId) AND consumer_group_id = wanted.consumer_group_id AND bucket = used.bucket
+              WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id AND bucket = used.bucket
                 AND visible_at <= wanted.now
               LIMIT 1) AS visible
-            """;
+            """);
 
     /** A message that went to two or more consumer groups, and is stored once. */
     record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
@@ -322,7 +324,7 @@ public class DeliveryRepository {
     Map<Search, List<Locked>> lockVisible(List<Search> all) {
         Map<Search, List<Locked>> locked = new IdentityHashMap<>();
         all.forEach(search -> locked.put(search, new ArrayList<>()));
-        for (Part<Search> part : distribution.split(all, Search::queueId)) {
+        for (QueuePartition<Search> part : distribution.split(all, Search::queueId)) {
             List<Search> searches = part.rows();
             List<Scan> scans =
                     searches.stream().flatMap(search -> search.scans().stream()).toList();
@@ -356,7 +358,7 @@ public class DeliveryRepository {
     Map<DeliveryId, DeliveryRow> claim(List<Chosen> all) {
         Map<DeliveryId, DeliveryRow> claimed = new HashMap<>();
         List<DeliveryKey> again = new ArrayList<>();
-        for (Part<Chosen> part : distribution.split(all, chosen -> chosen.key().queueId())) {
+        for (QueuePartition<Chosen> part : distribution.split(all, chosen -> chosen.key().queueId())) {
             List<Chosen> rows = part.rows();
             withKeys(part.sql(jdbc, CLAIM), rows.stream().map(Chosen::key).toList())
                     .param("nextBucket", ints(rows, Chosen::nextBucket))
@@ -383,7 +385,7 @@ public class DeliveryRepository {
 
     /** Stores where deliveries are now, so that the receipts of earlier receives still find them. */
     public void recordMoved(Collection<DeliveryKey> keys) {
-        for (Part<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
+        for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
             withKeys(part.insert(RECORD_MOVED), part).update();
         }
     }
@@ -391,7 +393,7 @@ public class DeliveryRepository {
     /** Deletes the deliveries with the given keys and returns those that were found. */
     public Set<DeliveryId> delete(Collection<DeliveryKey> keys) {
         Set<DeliveryId> deleted = new HashSet<>();
-        for (Part<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
+        for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
             deleted.addAll(withKeys(DELETE, part)
                     .param("receives", ints(part.rows(), DeliveryKey::receiveCount))
                     .query((row, n) -> new DeliveryId(row.getLong(1), row.getInt(2), row.getLong(3)))
@@ -403,7 +405,7 @@ public class DeliveryRepository {
     /** Sets new times until which the deliveries with the given keys are hidden, and returns those that were found. */
     Set<DeliveryId> hide(Collection<DeliveryKey> keys, ToLongFunction<DeliveryKey> hiddenUntil) {
         List<DeliveryKey> hidden = new ArrayList<>();
-        for (Part<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
+        for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
             hidden.addAll(withKeys(HIDE, part)
                     .param("receives", ints(part.rows(), DeliveryKey::receiveCount))
                     .param("hiddenUntil", longs(part.rows(), hiddenUntil))
@@ -417,7 +419,7 @@ public class DeliveryRepository {
     /** Finds the current keys of deliveries that are no longer where their receipts say. */
     List<DeliveryKey> findMoved(Collection<DeliveryId> ids) {
         List<DeliveryKey> keys = new ArrayList<>();
-        for (Part<DeliveryId> part : distribution.split(ids, DeliveryId::queueId)) {
+        for (QueuePartition<DeliveryId> part : distribution.split(ids, DeliveryId::queueId)) {
             keys.addAll(part.sql(jdbc, FIND_MOVED)
                     .param("queueIds", longs(part.rows(), DeliveryId::queueId))
                     .param("consumerGroupId", ints(part.rows(), DeliveryId::consumerGroupId))
@@ -439,7 +441,7 @@ public class DeliveryRepository {
 
     /** Moves locked deliveries to a locked dead-letter target, where they are visible at once. */
     void deadLetter(List<DeliveryKey> keys, DeadLetterTarget target, long now) {
-        for (Part<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
+        for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
             withKeys(DEAD_LETTER, part)
                     .param("targetQueueId", target.queue().id())
                     .param("targetConsumerGroupId", target.consumerGroupId())
@@ -481,7 +483,7 @@ public class DeliveryRepository {
     /** The buckets of channels that have a visible delivery, by the ID of their consumer group. */
     Map<Integer, Set<Integer>> visibleChannels(List<ClaimRequest> requests, Times times) {
         Map<Integer, Set<Integer>> buckets = new HashMap<>();
-        for (Part<ClaimRequest> part :
+        for (QueuePartition<ClaimRequest> part :
                 distribution.split(requests, request -> request.queue().id())) {
             part.sql(jdbc, VISIBLE_CHANNELS)
                     .param(
@@ -500,7 +502,7 @@ public class DeliveryRepository {
         return buckets;
     }
 
-    private StatementSpec withKeys(String sql, Part<DeliveryKey> part) {
+    private StatementSpec withKeys(String sql, QueuePartition<DeliveryKey> part) {
         return withKeys(part.sql(jdbc, sql), part.rows());
     }
 

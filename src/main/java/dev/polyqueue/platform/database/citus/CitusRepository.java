@@ -1,4 +1,4 @@
-package dev.polyqueue.platform.database;
+package dev.polyqueue.platform.database.citus;
 
 import java.util.List;
 import java.util.Set;
@@ -7,7 +7,7 @@ import org.springframework.stereotype.Repository;
 
 /** Queries the nodes of a Citus cluster. All statements run on the coordinator. */
 @Repository
-class CitusRepository {
+public class CitusRepository {
 
     /** Runs a command on each worker over a new connection, so it cannot hang on a dead connection. */
     private static final String ON_WORKERS = """
@@ -36,7 +36,7 @@ class CitusRepository {
      * @param worker the worker's host and port
      * @param result the query's single value, or the error message
      */
-    record Answer(String worker, boolean success, String result) {}
+    public record Answer(String worker, boolean success, String result) {}
 
     private final JdbcClient jdbc;
 
@@ -45,12 +45,12 @@ class CitusRepository {
     }
 
     /** Whether the migrations have distributed the tables. The extension is installed some time before that. */
-    boolean areTablesDistributed() {
+    public boolean areTablesDistributed() {
         return jdbc.sql(DISTRIBUTED).query(Boolean.class).single();
     }
 
     /** Runs a query that returns a single value on every worker. */
-    List<Answer> askWorkers(String query) {
+    public List<Answer> askWorkers(String query) {
         return jdbc.sql(ON_WORKERS)
                 .param("command", query)
                 .query((row, n) ->
@@ -59,7 +59,7 @@ class CitusRepository {
     }
 
     /** The IDs of the queues and topics whose messages are on these workers. */
-    Set<Long> storedOn(List<String> workers) {
+    public Set<Long> storedOn(List<String> workers) {
         return Set.copyOf(jdbc.sql(STORED_ON)
                 .param("workers", workers.toArray(String[]::new))
                 .query((row, n) -> row.getLong("id"))
@@ -67,12 +67,12 @@ class CitusRepository {
     }
 
     /** Returns one unused queue ID per node with shards, chosen so that the queue's messages would be on that node. */
-    List<Long> unusedQueueIdOfEachNode() {
+    public List<Long> unusedQueueIdOfEachNode() {
         return jdbc.sql(ONE_FOR_EACH_NODE).query((row, n) -> row.getLong("id")).list();
     }
 
     /** Writes enough to need new space on the coordinator's disk. The transaction must roll back. */
-    void writeOnCoordinator() {
+    public void writeOnCoordinator() {
         jdbc.sql(WRITE).update();
     }
 }

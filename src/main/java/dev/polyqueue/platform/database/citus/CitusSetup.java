@@ -1,5 +1,6 @@
-package dev.polyqueue.platform.database;
+package dev.polyqueue.platform.database.citus;
 
+import java.util.Optional;
 import dev.polyqueue.engine.transaction.Outage;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,10 +11,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Detects Citus and checks the cluster's configuration at startup. */
-final class Citus {
+/** Finds out whether a database has Citus, and whether the cluster is set up as the server needs it. */
+public final class CitusSetup {
 
-    private static final Logger log = LoggerFactory.getLogger(Citus.class);
+    private static final Logger log = LoggerFactory.getLogger(CitusSetup.class);
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String INSTALLED = "SELECT EXISTS (SELECT 1 FROM pg_extension WHERE extname = 'citus')";
@@ -25,48 +26,56 @@ final class Citus {
             """;
 
     /** A cluster node as listed in {@code pg_dist_node}. {@code self} marks the node that was queried. */
-    record Member(String address, boolean coordinator, boolean self) {}
+    private record Member(String address, boolean coordinator, boolean self) {}
 
-    private Citus() {}
+    /** Opens a connection to a node, which is given as a host with an optional port. */
+    @FunctionalInterface
+    public interface NodeConnector {
+        Connection connect(String node, Duration timeout) throws SQLException;
+    }
 
-    static boolean isInstalled(Connection connection) {
+    private CitusSetup() {}
+
+    public static boolean isInstalled(Connection connection) {
         return isInstalled(jdbc(connection));
     }
 
-    static boolean isInstalled(JdbcClient jdbc) {
+    public static boolean isInstalled(JdbcClient jdbc) {
         return jdbc.sql(INSTALLED).query(Boolean.class).single();
     }
 
     /**
-     * Checks that the database is a coordinator and that the given nodes belong to its cluster. A node that is down
-     * does not prevent startup.
+     * Checks that the database is a coordinator, and that the nodes belong to its cluster. A node that is down is no
+     * mistake.
      *
+     * @param database names the database in messages
+     * @param connection a connection to the database
      * @param nodes hosts with optional ports
-     * @throws DatabaseSetupException if a check fails
+     * @return a message for the operator about the first mistake; empty if there is none
      */
-    static void check(Database database, Connection connection, List<String> nodes) {
+    public static Optional<String> findMistake(String database, Connection connection, List<String> nodes, NodeConnector connector) {
         if (!nodes.isEmpty() && !isInstalled(connection)) {
-            throw new DatabaseSetupException("POLYQUEUE_DATABASE_NODES is set, but the database " + database.display()
+            return Optional.of("POLYQUEUE_DATABASE_NODES is set, but the database " + database
                     + " does not have the extension citus. Create it there, or remove the setting.");
         }
         List<Member> members = members(connection);
         if (!members.isEmpty() && !members.get(0).coordinator()) {
-            throw new DatabaseSetupException(
-                    "The Citus cluster of " + database.display() + " does not know its coordinator. "
+            return Optional.of(
+                    "The Citus cluster of " + database + " does not know its coordinator. "
                             + "Run SELECT citus_set_coordinator_host('host', port) on the coordinator, and point "
                             + "POLYQUEUE_DATABASE_URL at it.");
         }
         if (!members.isEmpty() && !members.get(0).self()) {
-            throw new DatabaseSetupException("The database " + database.display() + " is a Citus worker. Point "
+            return Optional.of("The database " + database + " is a Citus worker. Point "
                     + "POLYQUEUE_DATABASE_URL at the coordinator, which it knows as "
                     + members.get(0).address() + ". Workers belong in POLYQUEUE_DATABASE_NODES.");
         }
-        nodes.forEach(node -> checkNode(database, node, members));
+        return nodes.stream().flatMap(node -> checkNode(database, node, members, connector).stream()).findFirst();
     }
 
-    private static void checkNode(Database database, String node, List<Member> members) {
+    private static Optional<String> checkNode(String database, String node, List<Member> members, NodeConnector connector) {
         String named = "The node " + node + " of POLYQUEUE_DATABASE_NODES";
-        try (Connection connection = database.at(List.of(node)).connect(Database.APPLICATION_NAME, NODE_TIMEOUT)) {
+        try (Connection connection = connector.connect(node, NODE_TIMEOUT)) {
             List<Member> known = members(connection);
             List<String> addresses = members.stream().map(Member::address).toList();
             boolean belongs = known.stream().anyMatch(Member::self)
@@ -74,17 +83,18 @@ final class Citus {
                             .filter(member -> member.self() || member.coordinator())
                             .allMatch(member -> addresses.contains(member.address()));
             if (!belongs) {
-                throw new DatabaseSetupException(named + " is not in the Citus cluster of " + database.display()
+                return Optional.of(named + " is not in the Citus cluster of " + database
                         + ". Add it with SELECT citus_add_node('host', port) there, or remove it from the setting.");
             }
         } catch (SQLException e) {
             Outage outage = Outage.of(e);
             if (outage == null || !outage.isTemporary()) {
-                throw new DatabaseSetupException(named + " refuses the connection: " + Outage.reason(e)
+                return Optional.of(named + " refuses the connection: " + Outage.reason(e)
                         + ". Each node needs the database, the user and the password of POLYQUEUE_DATABASE_URL.");
             }
             log.warn("{} cannot be reached, and will be used once it responds: {}", named, Outage.reason(e));
         }
+        return Optional.empty();
     }
 
     /** Lists the cluster's nodes, the coordinator first. Empty without Citus. */

@@ -1,4 +1,4 @@
-package dev.polyqueue.engine.transaction;
+package dev.polyqueue.engine.citus;
 
 import dev.polyqueue.engine.sql.SqlArrays;
 import java.util.List;
@@ -6,10 +6,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /**
- * The rows for one execution of a statement that serves all queues of a shard, see {@link Shards}.
- *
- * <p>Such a statement has {@code (:anyQueue OR queue_id = :queueId OR queue_id = ANY (:queueIds))} for each table. Citus finds the shard
- * by it. The second term adds no queue, but keeps the planner from using the condition for an index, which would lose that index's order.
+ * The rows that one execution of a statement serves if it covers all queues of a shard. {@link Shards} creates these.
+ * The statement uses <code>${inShard(queue_id)}</code> of {@link CitusSql}.
  *
  * @param queueIds the queues or topics of the rows; empty on plain PostgreSQL, where one execution serves all
  */
@@ -26,7 +24,7 @@ public record Shard<R>(List<R> rows, List<Long> queueIds) {
     }
 
     /** For statements on a table whose indexes begin with the distribution column, which must not be read by that column alone. */
-    public static <R> Shard<R> of(Part<R> part) {
+    public static <R> Shard<R> of(QueuePartition<R> part) {
         return part.anyQueue() ? whole(part.rows()) : of(part.queueId(), part.rows());
     }
 

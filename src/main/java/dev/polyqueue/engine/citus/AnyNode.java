@@ -1,4 +1,4 @@
-package dev.polyqueue.engine.transaction;
+package dev.polyqueue.engine.citus;
 
 import java.util.function.Supplier;
 

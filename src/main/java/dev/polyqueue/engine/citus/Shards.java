@@ -1,5 +1,8 @@
-package dev.polyqueue.engine.transaction;
+package dev.polyqueue.engine.citus;
 
+import dev.polyqueue.engine.transaction.Outage;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Transactions;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.polyqueue.engine.StoreUnavailableException;

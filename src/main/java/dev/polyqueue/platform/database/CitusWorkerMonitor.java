@@ -1,9 +1,11 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.transaction.Distribution;
+import dev.polyqueue.platform.database.citus.CitusRepository;
+import dev.polyqueue.platform.database.citus.CitusSetup;
+import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.Transactions;
-import dev.polyqueue.platform.database.CitusRepository.Answer;
+import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -18,9 +20,9 @@ import org.springframework.stereotype.Component;
  * for queues on those workers then fail at once instead of holding up the batches of other queues.
  */
 @Component
-class WorkerMonitor {
+class CitusWorkerMonitor {
 
-    private static final Logger log = LoggerFactory.getLogger(WorkerMonitor.class);
+    private static final Logger log = LoggerFactory.getLogger(CitusWorkerMonitor.class);
 
     private final JdbcClient jdbc;
     private final CitusRepository citus;
@@ -31,7 +33,7 @@ class WorkerMonitor {
     private final PoolSupervisor pools;
     private volatile List<Answer> unreachable = List.of();
 
-    WorkerMonitor(
+    CitusWorkerMonitor(
             JdbcClient jdbc,
             CitusRepository citus,
             Transactions transactions,
@@ -52,7 +54,7 @@ class WorkerMonitor {
     void check() {
         if (distribution.citus()) {
             checkWorkers();
-        } else if (transactions.call(() -> Citus.isInstalled(jdbc) && citus.areTablesDistributed())) {
+        } else if (transactions.call(() -> CitusSetup.isInstalled(jdbc) && citus.areTablesDistributed())) {
             distribution.switchToCitus();
             log.info("Another server has distributed the tables with Citus");
         }

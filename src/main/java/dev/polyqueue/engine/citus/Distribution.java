@@ -1,4 +1,4 @@
-package dev.polyqueue.engine.transaction;
+package dev.polyqueue.engine.citus;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -56,17 +56,17 @@ public final class Distribution {
      *
      * @param queueId the value of the distribution column, which for publications and pushes is the ID of the topic
      */
-    public <R> List<Part<R>> split(Collection<R> rows, ToLongFunction<? super R> queueId) {
+    public <R> List<QueuePartition<R>> split(Collection<R> rows, ToLongFunction<? super R> queueId) {
         if (rows.isEmpty()) {
             return List.of();
         }
         long first = queueId.applyAsLong(rows.iterator().next());
         boolean several = rows.stream().anyMatch(row -> queueId.applyAsLong(row) != first);
         if (!several || !citus) {
-            return List.of(new Part<>(List.copyOf(rows), first, several));
+            return List.of(new QueuePartition<>(List.copyOf(rows), first, several));
         }
         return rows.stream().collect(groupingBy(queueId::applyAsLong, TreeMap::new, toList())).entrySet().stream()
-                .map(queue -> new Part<>(queue.getValue(), queue.getKey(), false))
+                .map(queue -> new QueuePartition<>(queue.getValue(), queue.getKey(), false))
                 .toList();
     }
 }

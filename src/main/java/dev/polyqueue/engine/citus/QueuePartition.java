@@ -1,0 +1,37 @@
+package dev.polyqueue.engine.citus;
+
+import dev.polyqueue.engine.sql.BoundStatement;
+import dev.polyqueue.engine.sql.Pipeline;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+
+/**
+ * The rows of a batch that one execution of a statement serves: all rows on plain PostgreSQL, and the rows of one queue
+ * on Citus. {@link Distribution#split} creates partitions. The statement uses <code>${inPartition(queue_id)}</code> of
+ * {@link CitusSql}.
+ *
+ * @param queueId the queue of all rows, unless {@code anyQueue} is set
+ * @param anyQueue whether the rows belong to several queues
+ */
+public record QueuePartition<R>(List<R> rows, long queueId, boolean anyQueue) {
+
+    /** Begins a statement with the parameters {@code queueId} and {@code anyQueue}. */
+    public StatementSpec sql(JdbcClient jdbc, String statement) {
+        return jdbc.sql(statement).param("queueId", queueId).param("anyQueue", anyQueue);
+    }
+
+    /** Like {@link #sql}, for a {@link Pipeline}. */
+    public BoundStatement bind(String statement) {
+        return new BoundStatement(statement).param("queueId", queueId).param("anyQueue", anyQueue);
+    }
+
+    /**
+     * The text of an {@code INSERT ... VALUES (:queueId, unnest(...), ...)}, which Citus passes on to one shard without planning it. For
+     * rows of several queues, it takes their IDs from the array {@code queueIds} instead. Citus refuses an expression around
+     * an {@code unnest}.
+     */
+    public String insert(String statement) {
+        return anyQueue ? statement.replace("VALUES (:queueId,", "VALUES (unnest(:queueIds::int8[]),") : statement;
+    }
+}
