@@ -1,5 +1,6 @@
 package dev.polyqueue.testing;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Browse;
@@ -341,6 +342,6 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     private static int bucket(@Nullable Channel channel) {
-        return channel == null ? Channel.NO_BUCKET : channel.bucket();
+        return channel == null ? Buckets.DEFAULT : channel.bucket();
     }
 }

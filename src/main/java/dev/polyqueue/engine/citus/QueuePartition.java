@@ -16,6 +16,11 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
  */
 public record QueuePartition<R>(List<R> rows, long queueId, boolean anyQueue) {
 
+    /** Returns the partition of a single queue. */
+    public static <R> QueuePartition<R> of(long queueId, List<R> rows) {
+        return new QueuePartition<>(rows, queueId, false);
+    }
+
     /** Begins a statement with the parameters {@code queueId} and {@code anyQueue}. */
     public StatementSpec sql(JdbcClient jdbc, String statement) {
         return jdbc.sql(statement).param("queueId", queueId).param("anyQueue", anyQueue);

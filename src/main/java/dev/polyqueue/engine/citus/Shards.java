@@ -41,7 +41,7 @@ public class Shards {
 
     /** For Citus only. All distributed tables are co-located with this one. */
     private static final String LOCATE = """
-            SELECT placement.groupid, placement.shardid, array_agg(wanted.id)
+            SELECT placement.groupid, placement.shardid, array_agg(wanted.id) AS ids
             FROM unnest(:ids::int8[]) AS wanted(id)
             CROSS JOIN LATERAL get_shard_id_for_distribution_column('active_consumer_group', wanted.id) AS shard(id)
             JOIN pg_dist_placement AS placement ON placement.shardid = shard.id
@@ -158,13 +158,13 @@ public class Shards {
         return transactions.call(() -> jdbc.sql(LOCATE)
                 .param("ids", SqlArrays.longs(byQueue.keySet(), Long::longValue))
                 .query((row, n) -> {
-                    List<Long> ids = Stream.of((Long[]) row.getArray(3).getArray())
+                    List<Long> ids = Stream.of((Long[]) row.getArray("ids").getArray())
                             .sorted()
                             .toList();
                     List<R> own = ids.stream()
                             .flatMap(id -> byQueue.getOrDefault(id, List.of()).stream())
                             .toList();
-                    return new Placement<>(row.getInt(1), new Shard<>(own, ids));
+                    return new Placement<>(row.getInt("groupid"), new Shard<>(own, ids));
                 })
                 .list());
     }

@@ -13,6 +13,6 @@ public enum LockResult {
 
     /** Reads a row that says whether the target was locked, and whether it exists. */
     public static LockResult read(ResultSet row, int number) throws SQLException {
-        return row.getBoolean(1) ? LOCKED : row.getBoolean(2) ? BUSY : GONE;
+        return row.getBoolean("locked") ? LOCKED : row.getBoolean("present") ? BUSY : GONE;
     }
 }

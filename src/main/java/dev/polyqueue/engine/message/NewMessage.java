@@ -60,6 +60,6 @@ public record NewMessage(
         if (channel != null) {
             return channel.bucket();
         }
-        return priority == 0 && messageGroup != null ? Channel.GROUPED_BUCKET : priority;
+        return priority == 0 && messageGroup != null ? Buckets.GROUPED : priority;
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.redrive;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -88,7 +89,7 @@ public class MessageTransfer {
                 AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
               WHERE ${inPartition(delivery.queue_id)}
               FOR UPDATE OF delivery SKIP LOCKED))
-            RETURNING bucket, visible_at, id, receive_count, coalesce(first_received_at, 0), sent_at, source,
+            RETURNING bucket, visible_at, id, receive_count, first_received_at, sent_at, source,
                       channel, attributes, body, message_group_hash
             """);
 
@@ -228,7 +229,7 @@ public class MessageTransfer {
             rows.add(new NewDelivery(
                     message.destination().id(),
                     message.destination().primary().id(),
-                    hash == NewDelivery.NO_MESSAGE_GROUP ? Channel.NO_BUCKET : Channel.GROUPED_BUCKET,
+                    hash == NewDelivery.NO_MESSAGE_GROUP ? Buckets.DEFAULT : Buckets.GROUPED,
                     now,
                     message.newId(),
                     now,

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 
@@ -46,7 +47,7 @@ class AccountClockRepository {
      *   <li>the records of receive attempts, which are deleted, so earlier receives can no longer be repeated.
      * </ol>
      */
-    private static final String MOVE_BACK = CitusSql.expand("""
+    private static final String MOVE_BACK = MessageSql.expand("""
             WITH moved AS (
               UPDATE delivery
               SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),
@@ -61,12 +62,12 @@ class AccountClockRepository {
             WITH locked AS MATERIALIZED (
               SELECT consumer_group_id, message_group FROM fifo_message_group
               WHERE ${inShard(queue_id)}
-                AND consumer_group_id = ANY (:consumerGroups::int4[]) AND ready_at < 9000000000000000000
+                AND consumer_group_id = ANY (:consumerGroups::int4[]) AND ${hasMessages(ready_at)}
               ORDER BY consumer_group_id, message_group FOR UPDATE)
             UPDATE fifo_message_group
             SET version = version + 1, ready_at = greatest(ready_at - :lead, least(ready_at, :now))
             WHERE ${inShard(queue_id)}
-              AND (consumer_group_id, message_group) IN (TABLE locked) AND ready_at < 9000000000000000000;
+              AND (consumer_group_id, message_group) IN (TABLE locked) AND ${hasMessages(ready_at)};
 
             UPDATE fifo_delivery
             SET visible_at = greatest(visible_at - :lead, least(visible_at, :now)), sent_at = least(sent_at, :now),

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -284,7 +285,7 @@ class AccountRepository {
      * {@code time}, {@code id}, {@code name} and {@code number} hold whichever columns that table's INSERT assigns them
      * to. {@code OFFSET 0} keeps the planner from merging the subquery into a join.
      */
-    private static final String COPY = CitusSql.expand("""
+    private static final String COPY = MessageSql.expand("""
             WITH original AS MATERIALIZED (
               SELECT copy.target_queue_id, copy.target, kept.*
               FROM unnest(:sourceQueueId::int8[], :source::int4[], :targetQueueId::int8[], :target::int4[])
@@ -307,7 +308,7 @@ class AccountRepository {
                 SELECT 'fifo_message_group', ready_at + :shift, version, NULL, NULL, NULL, NULL,
                        NULL, NULL, message_group, NULL, first_sequence, last_sequence, NULL, NULL
                 FROM fifo_message_group WHERE ${inShard(queue_id)} AND consumer_group_id = copy.source
-                  AND ready_at < 9000000000000000000
+                  AND ${hasMessages(ready_at)}
                 UNION ALL
                 SELECT 'fifo_deduplication', expires_at + :expiryShift, id, NULL, NULL, NULL, NULL,
                        NULL, NULL, scope, deduplication, sequence, NULL, NULL, NULL

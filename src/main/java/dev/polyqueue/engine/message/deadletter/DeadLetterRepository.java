@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.deadletter;
 
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
@@ -25,64 +26,86 @@ import org.springframework.stereotype.Repository;
 @Repository
 class DeadLetterRepository {
 
-    // Of a message group, only the first message is ever received. Unless last_sequence has reached it, it has not
-    // been.
-    private static final String ANY_DUE = CitusSql.expand("""
+    /**
+     * Tells which source queues have a due dead letter. It stops at the first one of each queue, and locks nothing.
+     *
+     * <p>For a standard queue, the conditions on the receive count, bucket and channel repeat those of the partial
+     * index {@code delivery_received}. For a FIFO queue, it checks the first message of each ready group, since MNS
+     * delivers no other. {@code last_sequence} saves that lookup for groups whose first message was never received.
+     */
+    private static final String ANY_DUE = MessageSql.expand("""
             SELECT source.position
             FROM unnest(:consumerGroupId::int4[], :kind::text[], :receives::int4[], :retention::int8[], :now::int8[])
                  WITH ORDINALITY AS source(consumer_group_id, kind, receives, retention, now, position)
             CROSS JOIN LATERAL (
               (SELECT 1 FROM delivery
-               WHERE source.kind = 'STANDARD' AND ${inShard(queue_id)}
-                 AND consumer_group_id = source.consumer_group_id AND receive_count > 0 AND bucket > 0 AND channel IS NULL
-                 AND receive_count >= source.receives AND visible_at <= source.now AND visible_at < sent_at + source.retention
+               WHERE source.kind = 'STANDARD' AND ${inShard(queue_id)} AND consumer_group_id = source.consumer_group_id
+                 AND receive_count > 0 AND bucket > ${defaultBucket} AND channel IS NULL
+                 AND receive_count >= source.receives AND visible_at <= source.now
+                 AND visible_at < sent_at + source.retention
                ORDER BY receive_count, visible_at LIMIT 1)
               UNION ALL
               (SELECT 1 FROM fifo_message_group AS ready
-               WHERE source.kind = 'FIFO' AND ${inShard(queue_id)}
-                 AND consumer_group_id = source.consumer_group_id AND ready_at <= source.now
-                 AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
-                 AND (SELECT receive_count >= source.receives AND visible_at < sent_at + source.retention FROM fifo_delivery
-                      WHERE ${inShard(queue_id)}
-                        AND consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group AND sequence = ready.first_sequence)
+               WHERE source.kind = 'FIFO' AND ${inShard(queue_id)} AND consumer_group_id = source.consumer_group_id
+                 AND ready_at <= source.now AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence
+                 AND (SELECT receive_count >= source.receives AND visible_at < sent_at + source.retention
+                      FROM fifo_delivery
+                      WHERE ${inShard(queue_id)} AND consumer_group_id = ready.consumer_group_id
+                        AND message_group = ready.message_group AND sequence = ready.first_sequence)
                ORDER BY ready_at, first_sequence LIMIT 1)) AS due
             """);
 
-    // Here and in the next statement: if the consumer group is not active, its messages were purged or deleted.
-    private static final String LOCK_DUE = CitusSql.expand("""
+    /**
+     * Locks the due dead letters of a standard queue, and reads them while their running total fits into
+     * {@code :maxBytes}. It finds nothing in a consumer group that was purged or deleted.
+     */
+    private static final String LOCK_DUE = MessageSql.expand("""
             ${holdShard}
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
             FROM (
-              SELECT *, sum(octet_length(body) + coalesce(octet_length(attributes), 0)) OVER (ROWS UNBOUNDED PRECEDING) AS bytes
+              SELECT *, sum(${bytesOf(due)}) OVER (ROWS UNBOUNDED PRECEDING) AS bytes
               FROM (
                 SELECT * FROM delivery
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count > 0 AND bucket > 0 AND channel IS NULL
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                  AND receive_count > 0 AND bucket > ${defaultBucket} AND channel IS NULL
                   AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
-                  AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxBytes
-                  AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+                  AND ${bytesOf(delivery)} <= :maxBytes
+                  AND EXISTS (SELECT 1 FROM active_consumer_group
+                              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
                 ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS due) AS measured
             WHERE bytes <= :maxBytes
             """);
 
-    private static final String LOCK_DUE_GROUPS = CitusSql.expand("""
+    /**
+     * Locks the message groups of a FIFO queue whose first message is a due dead letter. No index knows these, so the
+     * search is bounded: the subquery with {@code OFFSET} ends it after the {@code :lookAhead} groups that have been
+     * ready for longest.
+     */
+    private static final String LOCK_DUE_GROUPS = MessageSql.expand("""
             ${holdShard}
             SELECT message_group, first_sequence FROM fifo_message_group AS ready
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-              AND ready_at < 9000000000000000000 AND last_sequence >= first_sequence
+              AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence
               AND ready_at <= coalesce((
                 SELECT ready_at FROM fifo_message_group
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                  AND ready_at <= :now AND ${hasMessages(ready_at)}
                 ORDER BY ready_at OFFSET :lookAhead LIMIT 1), :now)
               AND (SELECT receive_count >= :receives AND visible_at < sent_at + :retention FROM fifo_delivery
-                   WHERE queue_id = :queueId AND consumer_group_id = ready.consumer_group_id AND message_group = ready.message_group
-                     AND sequence = ready.first_sequence)
-              AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+                   WHERE queue_id = :queueId AND consumer_group_id = ready.consumer_group_id
+                     AND message_group = ready.message_group AND sequence = ready.first_sequence)
+              AND EXISTS (SELECT 1 FROM active_consumer_group
+                          WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """);
 
-    private static final String DUE_HEADS = """
+    /**
+     * Reads the first messages of the locked groups while their running total fits into {@code :maxBytes}. It checks
+     * again that each is due, because only this later snapshot includes the changes of the previous lock holder.
+     */
+    private static final String DUE_HEADS = MessageSql.expand("""
             SELECT * FROM (
-              SELECT head.*, sum(octet_length(body) + coalesce(octet_length(attributes), 0)) OVER (ROWS UNBOUNDED PRECEDING) AS bytes
+              SELECT head.*, sum(${bytesOf(head)}) OVER (ROWS UNBOUNDED PRECEDING) AS bytes
               FROM unnest(:messageGroup::text[], :sequence::int8[]) AS locked(message_group, sequence)
               CROSS JOIN LATERAL (
                 SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body
@@ -90,15 +113,17 @@ class DeadLetterRepository {
                 WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                   AND message_group = locked.message_group AND sequence = locked.sequence
                   AND receive_count >= :receives AND visible_at <= :now AND visible_at < sent_at + :retention
-                  AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxBytes
+                  AND ${bytesOf(fifo_delivery)} <= :maxBytes
                 LIMIT 1) AS head) AS measured
             WHERE bytes <= :maxBytes
-            """;
+            """);
 
     private static final String INSERT = """
-            INSERT INTO delivery (queue_id, consumer_group_id, bucket, id, sent_at, source, attributes, body, visible_at)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:id::int8[]), unnest(:sentAt::int8[]),
-                    unnest(:source::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]), :now)
+            INSERT INTO delivery (queue_id, consumer_group_id, bucket, id, sent_at, source, attributes, body,
+                                  visible_at)
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:id::int8[]),
+                    unnest(:sentAt::int8[]), unnest(:source::text[]), unnest(:attributes::bytea[]),
+                    unnest(:body::bytea[]), :now)
             """;
 
     private record Head(String messageGroup, long sequence) {}
@@ -122,7 +147,7 @@ class DeadLetterRepository {
                 .param("receives", ints(routes, route -> route.target().maxReceiveCount()))
                 .param("retention", longs(routes, DeadLetterRepository::retention))
                 .param("now", longs(routes, route -> times.of(route.source().account())))
-                .query((row, n) -> routes.get(row.getInt(1) - 1))
+                .query((row, n) -> routes.get(row.getInt("position") - 1))
                 .list();
     }
 
@@ -144,7 +169,7 @@ class DeadLetterRepository {
         List<Head> heads = on(route, LOCK_DUE_GROUPS, now)
                 .param("limit", limit)
                 .param("lookAhead", lookAhead)
-                .query((row, n) -> new Head(row.getString(1), row.getLong(2)))
+                .query((row, n) -> new Head(row.getString("message_group"), row.getLong("first_sequence")))
                 .list();
         return heads.isEmpty()
                 ? List.of()

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -125,7 +126,7 @@ final class FifoClaim {
     }
 
     private Delivery delivery(FifoRow row) {
-        return request.delivery(row.message(), Channel.NO_BUCKET, row.receiveCount(), row.firstReceivedAt(), now);
+        return request.delivery(row.message(), Buckets.DEFAULT, row.receiveCount(), row.firstReceivedAt(), now);
     }
 
     private boolean onePerMessageGroup() {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
@@ -42,27 +43,38 @@ public class FifoDeliveryRepository {
 
     private static final long DEDUPLICATION_MILLIS = 300_000;
 
-    // Returns the messages whose deduplication IDs were free.
+    /** Stands for the time in a receipt that stays valid when the visibility is changed. */
+    private static final long ANY_TIME = 0;
+
+    /**
+     * Takes deduplication IDs, and returns the messages that got theirs. An ID is free if it has no row, or if its row
+     * has expired but was not removed yet. A message that is missing from the result is a duplicate.
+     */
     private static final String ADMIT = """
-            INSERT INTO fifo_deduplication AS taken (queue_id, consumer_group_id, scope, deduplication, id, sequence, expires_at)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:scope::text[]), unnest(:deduplication::text[]), unnest(:id::int8[]),
-                    unnest(:sequence::int8[]), unnest(:expiresAt::int8[]))
+            INSERT INTO fifo_deduplication AS taken
+              (queue_id, consumer_group_id, scope, deduplication, id, sequence, expires_at)
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:scope::text[]), unnest(:deduplication::text[]),
+                    unnest(:id::int8[]), unnest(:sequence::int8[]), unnest(:expiresAt::int8[]))
             ON CONFLICT (consumer_group_id, scope, deduplication, queue_id) DO UPDATE
               SET id = EXCLUDED.id, sequence = EXCLUDED.sequence, expires_at = EXCLUDED.expires_at
               WHERE taken.expires_at <= EXCLUDED.expires_at - :window
             RETURNING id
             """;
 
+    /**
+     * Inserts messages. A dead letter arrives with its earlier receives, which also go into {@code previous_receives}.
+     */
     private static final String INSERT = """
-            INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at, receive_count,
-                                       previous_receives, first_received_at, source, attributes, body)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]), unnest(:sequence::int8[]),
-                    unnest(:visibleAt::int8[]), unnest(:id::int8[]), unnest(:sentAt::int8[]), unnest(:receives::int4[]),
-                    unnest(:receives::int4[]), unnest(:firstReceivedAt::int8[]), unnest(:source::text[]),
-                    unnest(:attributes::bytea[]), unnest(:body::bytea[]))
+            INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at,
+                                       receive_count, previous_receives, first_received_at, source, attributes, body)
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]),
+                    unnest(:sequence::int8[]), unnest(:visibleAt::int8[]), unnest(:id::int8[]), unnest(:sentAt::int8[]),
+                    unnest(:receives::int4[]), unnest(:receives::int4[]), unnest(:firstReceivedAt::int8[]),
+                    unnest(:source::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]))
             """;
 
-    private static final String ORIGINALS = CitusSql.expand("""
+    /** Finds the message that holds each deduplication ID. The lateral {@code LIMIT} forces one index lookup per ID. */
+    private static final String ORIGINALS = MessageSql.expand("""
             SELECT duplicate.position, original.id, original.sequence
             FROM unnest(:consumerGroupId::int4[], :scope::text[], :deduplication::text[])
                  WITH ORDINALITY AS duplicate(consumer_group_id, scope, deduplication, position)
@@ -73,56 +85,69 @@ public class FifoDeliveryRepository {
               LIMIT 1) AS original
             """);
 
-    private static final String HEADS = """
+    /**
+     * Describes the first messages of each locked message group, without reading their content. It starts at the
+     * group's first sequence number, to skip the index entries of deleted messages.
+     */
+    private static final String HEADS = MessageSql.expand("""
             SELECT head.message_group, head.sequence, head.id, head.visible_at, head.sent_at,
-                   head.receive_count - head.previous_receives, octet_length(head.body) + coalesce(octet_length(head.attributes), 0)
-            FROM unnest(:messageGroup::text[], :firstSequence::int8[]) WITH ORDINALITY AS ready(message_group, first_sequence, position)
+                   head.receive_count - head.previous_receives AS receives, ${bytesOf(head)} AS bytes
+            FROM unnest(:messageGroup::text[], :firstSequence::int8[])
+                 WITH ORDINALITY AS ready(message_group, first_sequence, position)
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                 AND message_group = ready.message_group AND sequence >= ready.first_sequence
               ORDER BY sequence LIMIT :perGroup) AS head
             ORDER BY ready.position, head.sequence
-            """;
+            """);
 
-    private static final String CLAIM = CitusSql.expand("""
+    /** Hides messages of locked message groups, raises their receive count, and returns them. */
+    private static final String CLAIM = MessageSql.expand("""
             UPDATE fifo_delivery AS message
-            SET visible_at = :hiddenUntil, receive_count = receive_count + 1, first_received_at = coalesce(first_received_at, :now)
+            SET visible_at = :hiddenUntil, receive_count = receive_count + 1,
+                first_received_at = coalesce(first_received_at, :now)
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
-            WHERE ${inPartition(message.queue_id)} AND message.queue_id = key.queue_id
-              AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
+            WHERE ${fifoMessageIsAt(key)}
             RETURNING message.message_group, message.sequence, message.id, message.receive_count,
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
             """);
 
-    private static final String DELETE_IN_FLIGHT = CitusSql.expand("""
+    /**
+     * Deletes messages whose receipt is still valid: the message is hidden, and has not been received again. In MNS, it
+     * must also be hidden until exactly the time in the receipt.
+     */
+    private static final String DELETE_IN_FLIGHT = MessageSql.expand("""
             DELETE FROM fifo_delivery AS message
-            USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[],
-                         :visibleAt::int8[], :now::int8[]) AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now)
-            WHERE ${inPartition(message.queue_id)} AND message.queue_id = key.queue_id
-              AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
-              AND message.receive_count = key.receives AND message.visible_at > key.now AND key.visible_at IN (0, message.visible_at)
-            RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
-            """);
+            USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                         :receives::int4[], :visibleAt::int8[], :now::int8[])
+                  AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now)
+            WHERE ${fifoMessageIsAt(key)}
+              AND message.receive_count = key.receives AND message.visible_at > key.now
+              AND key.visible_at IN (${anyTime}, message.visible_at)
+            RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
+                      message.receive_count, key.visible_at
+            """, Map.of("anyTime", ANY_TIME));
 
-    private static final String HIDE_IN_FLIGHT = CitusSql.expand("""
+    /** Changes the visibility of the messages that {@link #DELETE_IN_FLIGHT} would find. */
+    private static final String HIDE_IN_FLIGHT = MessageSql.expand("""
             UPDATE fifo_delivery AS message SET visible_at = key.hidden_until
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[],
-                        :visibleAt::int8[], :now::int8[], :hiddenUntil::int8[])
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                        :receives::int4[], :visibleAt::int8[], :now::int8[], :hiddenUntil::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now, hidden_until)
-            WHERE ${inPartition(message.queue_id)} AND message.queue_id = key.queue_id
-              AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
-              AND message.receive_count = key.receives AND message.visible_at > key.now AND key.visible_at IN (0, message.visible_at)
-            RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence, message.receive_count, key.visible_at
-            """);
+            WHERE ${fifoMessageIsAt(key)}
+              AND message.receive_count = key.receives AND message.visible_at > key.now
+              AND key.visible_at IN (${anyTime}, message.visible_at)
+            RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
+                      message.receive_count, key.visible_at
+            """, Map.of("anyTime", ANY_TIME));
 
-    private static final String DELETE = CitusSql.expand("""
+    private static final String DELETE = MessageSql.expand("""
             DELETE FROM fifo_delivery AS message
             USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
-                 AS key(queue_id, consumer_group_id, message_group, sequence)
-            WHERE ${inPartition(message.queue_id)} AND message.queue_id = key.queue_id
-              AND message.consumer_group_id = key.consumer_group_id AND message.message_group = key.message_group AND message.sequence = key.sequence
+                  AS key(queue_id, consumer_group_id, message_group, sequence)
+            WHERE ${fifoMessageIsAt(key)}
             """);
 
     private static final String REMOVE = DELETE + """
@@ -130,13 +155,11 @@ public class FifoDeliveryRepository {
                       message.first_received_at, message.sent_at, message.source, message.attributes, message.body
             """;
 
-    private static final String EXISTING = CitusSql.expand("""
+    private static final String EXISTING = MessageSql.expand("""
             SELECT message.queue_id, message.consumer_group_id, message.message_group, message.sequence
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
-            JOIN fifo_delivery AS message ON message.queue_id = key.queue_id AND message.consumer_group_id = key.consumer_group_id
-              AND message.message_group = key.message_group AND message.sequence = key.sequence
-            WHERE ${inPartition(message.queue_id)}
+            JOIN fifo_delivery AS message ON ${fifoMessageIsAt(key)}
             """);
 
     /** The message that was accepted with a deduplication ID. */
@@ -159,7 +182,7 @@ public class FifoDeliveryRepository {
 
         static Received of(Settlement settlement) {
             Receipt receipt = settlement.receipt();
-            long visibleAt = settlement.rule() == ReceiptRule.ONCE ? receipt.visibleAt() : 0;
+            long visibleAt = settlement.rule() == ReceiptRule.ONCE ? receipt.visibleAt() : ANY_TIME;
             return new Received(FifoKey.of(receipt), receipt.receiveCount(), visibleAt);
         }
     }
@@ -232,7 +255,7 @@ public class FifoDeliveryRepository {
                         .param("deduplication", texts(part.rows(), NewFifoDelivery::deduplicationId))
                         .param("expiresAt", longs(part.rows(), row -> row.sentAt() + DEDUPLICATION_MILLIS))
                         .param("window", DEDUPLICATION_MILLIS)
-                        .onRow(row -> admitted.add(row.getLong(1))))
+                        .onRow(row -> admitted.add(row.getLong("id"))))
                 .toList());
         return rows.stream()
                 .filter(row -> row.deduplicationId() == null || admitted.contains(row.id()))
@@ -265,7 +288,7 @@ public class FifoDeliveryRepository {
                         .param("scope", texts(part.rows(), DeduplicationKey::scope))
                         .param("deduplication", texts(part.rows(), DeduplicationKey::deduplicationId))
                         .onRow(row -> originals.put(
-                                part.rows().get(row.getInt(1) - 1), new Original(row.getLong(2), row.getLong(3)))))
+                                part.rows().get(row.getInt("position") - 1), new Original(row.getLong("id"), row.getLong("sequence")))))
                 .toList());
         return originals;
     }
@@ -281,12 +304,12 @@ public class FifoDeliveryRepository {
                 .param("consumerGroupId", consumerGroupId)
                 .param("perGroup", perGroup)
                 .query((row, n) -> new Head(
-                        new FifoKey(queueId, consumerGroupId, row.getString(1), row.getLong(2)),
-                        row.getLong(3),
-                        row.getLong(4),
-                        row.getLong(5),
-                        row.getInt(6),
-                        row.getLong(7)))
+                        new FifoKey(queueId, consumerGroupId, row.getString("message_group"), row.getLong("sequence")),
+                        row.getLong("id"),
+                        row.getLong("visible_at"),
+                        row.getLong("sent_at"),
+                        row.getInt("receives"),
+                        row.getLong("bytes")))
                 .list();
     }
 
@@ -361,7 +384,7 @@ public class FifoDeliveryRepository {
                 .param("receives", ints(rows, each -> each.receipt().receiveCount()))
                 .param("visibleAt", longs(rows, each -> Received.of(each).visibleAt()))
                 .param("now", longs(rows, Settlement::now))
-                .onRow(row -> settled.accept(new Received(key(row), row.getInt(5), row.getLong(6))));
+                .onRow(row -> settled.accept(new Received(key(row), row.getInt("receive_count"), row.getLong("visible_at"))));
     }
 
     private Stream<BoundStatement> withKeys(String sql, List<FifoKey> keys) {
@@ -377,6 +400,6 @@ public class FifoDeliveryRepository {
     }
 
     private static FifoKey key(ResultSet row) throws SQLException {
-        return new FifoKey(row.getLong(1), row.getInt(2), row.getString(3), row.getLong(4));
+        return new FifoKey(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getString("message_group"), row.getLong("sequence"));
     }
 }

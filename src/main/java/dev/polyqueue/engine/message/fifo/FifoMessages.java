@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
@@ -183,6 +184,6 @@ public class FifoMessages {
     /** @param maxBytes how much of bodies and attributes to read at most */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
         return new FifoClaim(deliveries, messageGroups, pipeline, request, now, maxBytes, maxMessageBytes)
-                .run(watermarks.begin(request, Channel.NO_BUCKET));
+                .run(watermarks.begin(request, Buckets.DEFAULT));
     }
 }

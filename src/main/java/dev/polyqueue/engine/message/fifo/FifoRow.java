@@ -27,15 +27,15 @@ public record FifoRow(
     /** Reads columns that are in the order of the components. */
     public static FifoRow read(ResultSet row, int number) throws SQLException {
         return new FifoRow(
-                row.getString(1),
-                row.getLong(2),
-                row.getLong(3),
-                row.getInt(4),
-                row.getLong(5),
-                row.getLong(6),
-                row.getString(7),
-                row.getBytes(8),
-                row.getBytes(9));
+                row.getString("message_group"),
+                row.getLong("sequence"),
+                row.getLong("id"),
+                row.getInt("receive_count"),
+                row.getLong("first_received_at"),
+                row.getLong("sent_at"),
+                row.getString("source"),
+                row.getBytes("attributes"),
+                row.getBytes("body"));
     }
 
     public Message message() {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
@@ -36,62 +37,94 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class MessageGroupRepository {
 
-    private static final String LOCK_CONSUMER_GROUPS = CitusSql.expand("""
+    /**
+     * Locks consumer groups in the order of the arrays, and returns the version of each one's queue. This lock stands
+     * in for message groups that have no row yet.
+     */
+    private static final String LOCK_CONSUMER_GROUPS = MessageSql.expand("""
             ${holdShard}
             SELECT wanted.consumer_group_id, active.queue_version
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[]) AS wanted(queue_id, consumer_group_id)
             CROSS JOIN LATERAL (
               SELECT queue_version FROM active_consumer_group
-              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id AND consumer_group_id = wanted.consumer_group_id
+              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
+                AND consumer_group_id = wanted.consumer_group_id
               FOR NO KEY UPDATE) AS active
             """);
 
-    // The snapshot is older than the lock, but has every message: nobody appends without the lock of the consumer
-    // group. Whether all have been removed since is told by the locked row.
-    private static final String LOCK = CitusSql.expand("""
+    /**
+     * Locks the rows of message groups. For a group that is appended to, it also finds the sequence number of the last
+     * message.
+     *
+     * <p>The statement's snapshot is older than the row lock, but it misses no message: appending needs the lock of the
+     * consumer group, which this transaction already holds. Messages may have been removed meanwhile, so the locked row
+     * decides whether the group is empty.
+     */
+    private static final String LOCK = MessageSql.expand("""
             SELECT wanted.position, latest.version, latest.last_sequence,
-                   CASE WHEN wanted.appending AND latest.ready_at < 9000000000000000000 THEN (
+                   CASE WHEN wanted.appending AND ${hasMessages(latest.ready_at)} THEN (
                      SELECT sequence FROM fifo_delivery
                      WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id
                        AND message_group = wanted.message_group AND sequence >= latest.first_sequence
-                     ORDER BY sequence DESC LIMIT 1) END
+                     ORDER BY sequence DESC LIMIT 1) END AS last_message
             FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :appending::bool[])
                  WITH ORDINALITY AS wanted(consumer_group_id, message_group, appending, position)
             CROSS JOIN LATERAL (
               SELECT version, ready_at, first_sequence, last_sequence FROM fifo_message_group
-              WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
+              WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id
+                AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE) AS latest
             """);
 
-    private static final String TRY_LOCK_CONSUMER_GROUP = CitusSql.expand("""
+    /** Locks a consumer group without waiting. The second lookup tells a locked row from a missing one. */
+    private static final String TRY_LOCK_CONSUMER_GROUP = MessageSql.expand("""
             ${holdShard}
-            SELECT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                           FOR NO KEY UPDATE SKIP LOCKED),
-                   EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+            SELECT EXISTS (SELECT 1 FROM active_consumer_group
+                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                           FOR NO KEY UPDATE SKIP LOCKED) AS locked,
+                   EXISTS (SELECT 1 FROM active_consumer_group
+                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId) AS present
             """);
 
+    /** Locks message groups without waiting. It succeeds if each group is locked now or has no row. */
     private static final String TRY_LOCK = """
             SELECT bool_and(
                      EXISTS (SELECT 1 FROM fifo_message_group
-                             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = wanted.name
+                             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                               AND message_group = wanted.name
                              FOR UPDATE SKIP LOCKED)
                      OR NOT EXISTS (SELECT 1 FROM fifo_message_group
-                                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = wanted.name)),
-                   true
+                                    WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                                      AND message_group = wanted.name)) AS locked,
+                   true AS present
             FROM unnest(:messageGroup::text[]) AS wanted(name)
             """;
 
-    private static final String LOCK_READY = CitusSql.expand("""
+    /**
+     * The start of a claim on a FIFO queue: locks the message groups whose first message has been visible for longest.
+     * Other claims skip these groups, so two servers never receive from the same one. Before the commit, the claim
+     * moves {@code ready_at} to the end of the visibility timeout.
+     *
+     * <p>The scan starts at the watermark. It finds nothing in a consumer group that was purged or deleted.
+     */
+    private static final String LOCK_READY = MessageSql.expand("""
             ${holdShard}
             SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-              AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence) AND ready_at <= :now AND ready_at < 9000000000000000000
-              AND EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+              AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence)
+              AND ready_at <= :now AND ${hasMessages(ready_at)}
+              AND EXISTS (SELECT 1 FROM active_consumer_group
+                          WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
             """);
 
+    /**
+     * Stores the first message of locked message groups. The caller passes the version that it has locked, so an
+     * existing row conflicts and is updated, and a missing row is created.
+     */
     private static final String SET_HEADS = """
-            INSERT INTO fifo_message_group AS known (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence, last_sequence)
+            INSERT INTO fifo_message_group AS known
+              (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence, last_sequence)
             VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]), unnest(:version::int8[]),
                     unnest(:readyAt::int8[]), unnest(:firstSequence::int8[]), unnest(:lastSequence::int8[]))
             ON CONFLICT (consumer_group_id, message_group, version, queue_id) DO UPDATE
@@ -99,15 +132,26 @@ public class MessageGroupRepository {
                   last_sequence = greatest(known.last_sequence, EXCLUDED.last_sequence)
             """;
 
-    // A ready_at of 9000000000000000000 and more says that the message group is empty, and since when.
-    private static final String UPDATE_HEADS = CitusSql.expand("""
+    /**
+     * Looks up the first message of each locked message group, and updates the group's row if anything has changed. The
+     * new {@code ready_at} is:
+     *
+     * <ul>
+     *   <li>the marker for an empty group, if the last message has just gone;
+     *   <li>the time when the first message becomes visible, if it is hidden;
+     *   <li>now, if the first message is visible, and the group was blocked or had another first message. This puts the
+     *       group behind those that have been waiting.
+     * </ul>
+     */
+    private static final String UPDATE_HEADS = MessageSql.expand("""
             WITH head AS MATERIALIZED (
               SELECT latest.queue_id, changed.consumer_group_id, changed.message_group, latest.version,
                      coalesce(message.sequence, latest.first_sequence) AS sequence,
-                     CASE WHEN message.sequence IS NULL AND latest.ready_at < 9000000000000000000
-                            THEN 9000000000000000000 + changed.now
+                     CASE WHEN message.sequence IS NULL AND ${hasMessages(latest.ready_at)}
+                            THEN ${emptySince(changed.now)}
                           WHEN message.visible_at > changed.now THEN message.visible_at
-                          WHEN message.sequence IS NOT NULL AND (latest.ready_at > changed.now OR message.sequence > latest.first_sequence)
+                          WHEN message.sequence IS NOT NULL
+                               AND (latest.ready_at > changed.now OR message.sequence > latest.first_sequence)
                             THEN changed.now
                           ELSE latest.ready_at END AS next_ready_at
               FROM unnest(:consumerGroupId::int4[], :messageGroup::text[], :now::int8[])
@@ -126,9 +170,10 @@ public class MessageGroupRepository {
             SET version = head.version + 1, ready_at = head.next_ready_at, first_sequence = head.sequence
             FROM head
             WHERE ${inPartition(fifo_message_group.queue_id)} AND fifo_message_group.queue_id = head.queue_id
-              AND fifo_message_group.consumer_group_id = head.consumer_group_id AND fifo_message_group.message_group = head.message_group
-              AND fifo_message_group.version = head.version
-              AND (head.next_ready_at, head.sequence) <> (fifo_message_group.ready_at, fifo_message_group.first_sequence)
+              AND fifo_message_group.consumer_group_id = head.consumer_group_id
+              AND fifo_message_group.message_group = head.message_group AND fifo_message_group.version = head.version
+              AND (head.next_ready_at, head.sequence)
+                  <> (fifo_message_group.ready_at, fifo_message_group.first_sequence)
             """);
 
     /**
@@ -193,7 +238,7 @@ public class MessageGroupRepository {
         return part.bind(LOCK_CONSUMER_GROUPS)
                 .param("queueIds", longs(queueIds.values(), Long::longValue))
                 .param("consumerGroupId", ints(queueIds.keySet(), Integer::intValue))
-                .onRow(row -> locks.setQueueVersion(row.getInt(1), row.getLong(2)));
+                .onRow(row -> locks.setQueueVersion(row.getInt("consumer_group_id"), row.getLong("queue_version")));
     }
 
     private static BoundStatement lockGroups(
@@ -201,10 +246,10 @@ public class MessageGroupRepository {
         return withGroups(LOCK, part)
                 .param("appending", booleans(part.rows(), appending::contains))
                 .onRow(row -> {
-                    long lastMessage = row.getLong(4); // 0 if there is none
+                    long lastMessage = row.getLong("last_message"); // 0 if there is none
                     locks.setTail(
-                            part.rows().get(row.getInt(1) - 1),
-                            new Tail(row.getLong(2), Math.max(row.getLong(3), lastMessage), lastMessage == 0));
+                            part.rows().get(row.getInt("position") - 1),
+                            new Tail(row.getLong("version"), Math.max(row.getLong("last_sequence"), lastMessage), lastMessage == 0));
                 });
     }
 
@@ -237,10 +282,10 @@ public class MessageGroupRepository {
                 .param("now", now)
                 .param("limit", limit)
                 .query((row, n) -> new Ready(
-                        new MessageGroupKey(queueId, consumerGroupId, row.getString(1)),
-                        row.getLong(2),
-                        row.getLong(3),
-                        row.getLong(4)))
+                        new MessageGroupKey(queueId, consumerGroupId, row.getString("message_group")),
+                        row.getLong("version"),
+                        row.getLong("ready_at"),
+                        row.getLong("first_sequence")))
                 .list();
     }
 

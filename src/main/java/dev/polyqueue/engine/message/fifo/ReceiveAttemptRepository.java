@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message.fifo;
 
+import dev.polyqueue.engine.message.MessageSql;
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -27,10 +29,12 @@ class ReceiveAttemptRepository {
 
     private static final long KEPT_MILLIS = 300_000;
 
-    private static final String FIND = CitusSql.expand("""
+    private static final String FIND = MessageSql.expand("""
             ${holdShard}
             SELECT receipts FROM receive_attempt
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND attempt_id = :attemptId AND expires_at > :now FOR UPDATE
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND attempt_id = :attemptId
+              AND expires_at > :now
+            FOR UPDATE
             """);
 
     private static final String SAVE = """
@@ -40,20 +44,21 @@ class ReceiveAttemptRepository {
               SET expires_at = EXCLUDED.expires_at, receipts = EXCLUDED.receipts
             """;
 
-    // A message that was hidden, received or deleted since is missing. If all together are too large, their contents
-    // are not read.
-    private static final String READ = CitusSql.expand("""
+    /**
+     * Reads the messages of an earlier receive, in its order. A message is missing if it was deleted, received again or
+     * hidden for another time. If the messages together are too large, only their total size is returned.
+     */
+    private static final String READ = MessageSql.expand("""
             SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source,
-                   CASE WHEN bytes <= :maxBytes THEN attributes END, CASE WHEN bytes <= :maxBytes THEN body ELSE '' END, bytes
+                   CASE WHEN bytes <= :maxBytes THEN attributes END AS attributes,
+                   CASE WHEN bytes <= :maxBytes THEN body ELSE '' END AS body, bytes
             FROM (
-              SELECT message.*, receipt.position,
-                     sum(octet_length(message.body) + coalesce(octet_length(message.attributes), 0)) OVER () AS bytes
-              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :receives::int4[])
+              SELECT message.*, receipt.position, sum(${bytesOf(message)}) OVER () AS bytes
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                          :receives::int4[])
                    WITH ORDINALITY AS receipt(queue_id, consumer_group_id, message_group, sequence, receives, position)
-              JOIN fifo_delivery AS message ON message.queue_id = receipt.queue_id AND message.consumer_group_id = receipt.consumer_group_id
-                AND message.message_group = receipt.message_group AND message.sequence = receipt.sequence
-                AND message.receive_count = receipt.receives AND message.visible_at = :hiddenUntil
-              WHERE ${inPartition(message.queue_id)}) AS untouched
+              JOIN fifo_delivery AS message ON ${fifoMessageIsAt(receipt)}
+                AND message.receive_count = receipt.receives AND message.visible_at = :hiddenUntil) AS untouched
             ORDER BY position
             """);
 
@@ -77,7 +82,7 @@ class ReceiveAttemptRepository {
                 .param("consumerGroupId", consumerGroupId)
                 .param("attemptId", attemptId)
                 .param("now", now)
-                .query((row, n) -> unpack(row.getBytes(1)))
+                .query((row, n) -> unpack(row.getBytes("receipts")))
                 .optional();
     }
 
@@ -98,7 +103,7 @@ class ReceiveAttemptRepository {
      */
     List<FifoRow> untouched(Stored attempt, long maxBytes) {
         List<Receipt> receipts = attempt.receipts();
-        return new QueuePartition<>(receipts, receipts.get(0).queueId(), false)
+        return QueuePartition.of(receipts.get(0).queueId(), receipts)
                 .sql(jdbc, READ)
                 .param("queueIds", longs(receipts, Receipt::queueId))
                 .param("consumerGroupId", ints(receipts, Receipt::consumerGroupId))
@@ -108,7 +113,7 @@ class ReceiveAttemptRepository {
                 .param("hiddenUntil", attempt.hiddenUntil())
                 .param("maxBytes", maxBytes)
                 .query((row, n) -> {
-                    if (row.getLong(10) > maxBytes) {
+                    if (row.getLong("bytes") > maxBytes) {
                         throw new OverloadedException();
                     }
                     return FifoRow.read(row, n);
@@ -145,9 +150,7 @@ class ReceiveAttemptRepository {
             for (int i = 0; i < count; i++) {
                 receipts.add(new Receipt(
                         in.readLong(),
-                        in.readInt(),
-                        0,
-                        in.readLong(),
+                        in.readInt(), Buckets.DEFAULT, in.readLong(),
                         in.readLong(),
                         in.readInt(),
                         in.readLong(),

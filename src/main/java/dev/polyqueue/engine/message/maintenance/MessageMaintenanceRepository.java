@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.maintenance;
 
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
@@ -26,111 +27,117 @@ class MessageMaintenanceRepository {
     static final int ROWS = 1_000;
     private static final int MESSAGE_GROUPS = 100;
 
-    private static final String CONSUMER_GROUPS = """
-            SELECT queue.id, consumer_group.consumer_group_id, queue.account, queue.retention_ms, queue.dialect = 'MNS',
+    /**
+     * Lists the consumer groups of all queues of a kind. {@code dead_letter_after} is the maximum receive count of an
+     * MNS queue whose dead-letter queue exists.
+     */
+    private static final String CONSUMER_GROUPS = MessageSql.expand("""
+            SELECT queue.id AS queue_id, consumer_group.consumer_group_id, queue.account, queue.retention_ms,
+                   queue.dialect = 'MNS' AS mns,
                    coalesce((SELECT queue.max_receive_count FROM queue AS target
-                             WHERE queue.dialect = 'MNS' AND (target.dialect, target.account, target.region, target.name)
-                                 = (queue.dialect, queue.account, queue.region, queue.dead_letter_queue)), 2147483647)
+                             WHERE queue.dialect = 'MNS'
+                               AND (target.dialect, target.account, target.region, target.name)
+                                 = (queue.dialect, queue.account, queue.region, queue.dead_letter_queue)),
+                            ${never}) AS dead_letter_after
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.kind = :kind
-            """;
+            """, Map.of("never", Integer.MAX_VALUE));
 
     /**
-     * Deletes messages that have been visible for longer than the retention period, whenever they were sent. Leaves those of MNS that
-     * became dead letters before they expired, and have not moved yet, as after an outage.
+     * Deletes expired messages from each bucket of each standard queue. No index has the time of sending, so it finds
+     * only messages that have been <em>visible</em> for the whole retention period. Claims and counts ignore other
+     * expired messages until then.
+     *
+     * <p>It leaves MNS messages that became dead letters before they expired but have not moved yet, as happens after
+     * an outage.
      */
-    private static final String EXPIRED = CitusSql.expand("""
+    private static final String EXPIRED = MessageSql.expand("""
             WITH gone AS (
               DELETE FROM delivery WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
                 SELECT expired.row_id
                 FROM unnest(:consumerGroupId::int4[], :now::int8[], :retention::int8[], :deadLetterAfter::int4[])
                      AS kept(consumer_group_id, now, retention, dead_letter_after)
-                CROSS JOIN LATERAL (
-                  WITH RECURSIVE walk AS (
-                    (SELECT bucket FROM delivery
-                     WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
-                     ORDER BY consumer_group_id, bucket LIMIT 1)
-                    UNION ALL
-                    SELECT (SELECT bucket FROM delivery
-                            WHERE ${inShard(queue_id)}
-                              AND consumer_group_id = kept.consumer_group_id AND bucket > walk.bucket
-                            ORDER BY consumer_group_id, bucket LIMIT 1)
-                    FROM walk WHERE walk.bucket IS NOT NULL)
-                  SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
+                CROSS JOIN LATERAL
+                  ${allBuckets(${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id)} AS used
                 CROSS JOIN LATERAL (
                   SELECT ctid AS row_id FROM delivery
-                  WHERE ${inShard(queue_id)}
-                    AND consumer_group_id = kept.consumer_group_id AND bucket = used.bucket AND visible_at <= kept.now - kept.retention
+                  WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id AND bucket = used.bucket
+                    AND visible_at <= kept.now - kept.retention
                     AND NOT (receive_count >= kept.dead_letter_after AND visible_at < sent_at + kept.retention)
                   ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired))
               RETURNING queue_id, id)
-            SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
+            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
 
     /**
-     * Locks message groups whose first message has expired. In MNS, a message may be delayed for days beyond its expiry,
-     * and must not block its group for so long.
+     * Locks message groups whose first message has expired, and skips those in use. The first branch finds groups that
+     * have been ready for the whole retention period. The second finds blocked groups of MNS queues: there, a message
+     * can be delayed for days beyond its expiry, and must not block its group that long.
      */
-    private static final String LOCK_EXPIRED_GROUPS = CitusSql.expand("""
+    private static final String LOCK_EXPIRED_GROUPS = MessageSql.expand("""
             ${holdShard}
             SELECT locked.* FROM (
               SELECT DISTINCT expired.consumer_group_id, expired.message_group
-              FROM unnest(:consumerGroupId::int4[], :now::int8[], :retention::int8[], :mns::bool[]) AS kept(consumer_group_id, now, retention, mns)
+              FROM unnest(:consumerGroupId::int4[], :now::int8[], :retention::int8[], :mns::bool[])
+                   AS kept(consumer_group_id, now, retention, mns)
               CROSS JOIN LATERAL (
                 (SELECT consumer_group_id, message_group FROM fifo_message_group
                  WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
-                   AND ready_at <= kept.now - kept.retention AND ready_at < 9000000000000000000
+                   AND ready_at <= kept.now - kept.retention AND ${hasMessages(ready_at)}
                  ORDER BY ready_at LIMIT :limit)
                 UNION ALL
                 (SELECT consumer_group_id, message_group FROM fifo_message_group AS blocked
                  WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
-                   AND kept.mns AND ready_at > kept.now AND ready_at < 9000000000000000000
+                   AND kept.mns AND ready_at > kept.now AND ${hasMessages(ready_at)}
                    AND (SELECT sent_at FROM fifo_delivery
-                        WHERE ${inShard(queue_id)}
-                          AND consumer_group_id = blocked.consumer_group_id AND message_group = blocked.message_group
-                          AND sequence = blocked.first_sequence) <= kept.now - kept.retention
+                        WHERE ${inShard(queue_id)} AND consumer_group_id = blocked.consumer_group_id
+                          AND message_group = blocked.message_group AND sequence = blocked.first_sequence)
+                       <= kept.now - kept.retention
                  ORDER BY ready_at LIMIT :limit)) AS expired
               ORDER BY expired.consumer_group_id, expired.message_group) AS wanted
             CROSS JOIN LATERAL (
               SELECT consumer_group_id, message_group FROM fifo_message_group
-              WHERE ${inShard(queue_id)}
-                AND consumer_group_id = wanted.consumer_group_id AND message_group = wanted.message_group
+              WHERE ${inShard(queue_id)} AND consumer_group_id = wanted.consumer_group_id
+                AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS locked
             LIMIT :limit
             """);
 
-    /** Deletes the expired messages of a locked message group, except dead letters as in {@link #EXPIRED}. */
+    /** Deletes the expired messages of a locked message group. Like {@link #EXPIRED}, it leaves dead letters. */
     private static final String EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
-                AND sent_at <= :expiredUntil AND NOT (receive_count >= :deadLetterAfter AND visible_at < sent_at + :retention)
+                AND sent_at <= :expiredUntil
+                AND NOT (receive_count >= :deadLetterAfter AND visible_at < sent_at + :retention)
               RETURNING queue_id, id)
-            SELECT queue_id, array_agg(id) FROM gone GROUP BY queue_id
+            SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """;
 
-    /** Removes message groups that have been empty for a while. */
-    private static final String EMPTY_GROUPS = CitusSql.expand("""
+    /** Deletes the rows of message groups that became empty between two times. */
+    private static final String EMPTY_GROUPS = MessageSql.expand("""
             DELETE FROM fifo_message_group WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT empty.row_id FROM unnest(:consumerGroupId::int4[]) AS kept(consumer_group_id)
               CROSS JOIN LATERAL (
                 SELECT ctid AS row_id FROM fifo_message_group
                 WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
-                  AND ready_at > 9000000000000000000 + :from AND ready_at <= 9000000000000000000 + :until
-                  AND ready_at >= 9000000000000000000
+                  AND ready_at > ${emptySince(:from)} AND ready_at <= ${emptySince(:until)} AND ${isEmpty(ready_at)}
                 ORDER BY ready_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS empty))
             """);
 
     private static final String QUEUES_WITH_DISCARDED =
             "SELECT DISTINCT queue_id FROM discarded_consumer_group WHERE since <= :until";
 
-    /** Locks a discarded group that no node uses any more. */
-    private static final String DISCARDED = """
+    /**
+     * Locks a consumer group that was discarded so long ago that no server still writes to it. Its table is not
+     * distributed, but the caller works on one shard at a time.
+     */
+    private static final String DISCARDED = MessageSql.expand("""
             SELECT consumer_group_id, queue_id FROM discarded_consumer_group
-            WHERE (:anyQueue OR queue_id = ANY (:queueIds::int8[])) AND since <= :until
+            WHERE ${inShard(queue_id)} AND since <= :until
             ORDER BY since LIMIT 1 FOR UPDATE SKIP LOCKED
-            """;
+            """);
 
-    /** Each deletes some rows of a discarded group. */
+    /** One statement for each table, which deletes some rows of a discarded consumer group. */
     private static final List<String> DISCARDED_ROWS = Stream.of(
                     "delivery",
                     "fifo_delivery",
@@ -140,14 +147,14 @@ class MessageMaintenanceRepository {
                     "receive_attempt")
             .map("""
                     DELETE FROM %1$s WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
-                      SELECT ctid FROM %1$s WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId LIMIT :limit))
-                    """::formatted)
+                      SELECT ctid FROM %1$s
+                      WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId LIMIT :limit))
+                    """::formatted).map(MessageSql::expand)
             .toList();
 
-    /** Deletes some payloads of a deleted queue. */
-    private static final String DISCARDED_PAYLOADS = CitusSql.expand("""
-            DELETE FROM payload
-            WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
+    /** Deletes some payloads of a queue, if the queue itself was deleted. */
+    private static final String DISCARDED_PAYLOADS = MessageSql.expand("""
+            DELETE FROM payload WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM payload
               WHERE queue_id = :queueId AND NOT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId)
               LIMIT :limit))
@@ -156,33 +163,33 @@ class MessageMaintenanceRepository {
     private static final String FORGET_GROUP =
             "DELETE FROM discarded_consumer_group WHERE consumer_group_id = :consumerGroupId";
 
-    private static final String OLD_DEDUPLICATION = CitusSql.expand("""
+    private static final String OLD_DEDUPLICATION = MessageSql.expand("""
             DELETE FROM fifo_deduplication WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM fifo_deduplication
               WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
             """);
 
-    private static final String OLD_ATTEMPTS = CitusSql.expand("""
+    private static final String OLD_ATTEMPTS = MessageSql.expand("""
             DELETE FROM receive_attempt WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
               SELECT ctid FROM receive_attempt
               WHERE ${inShard(queue_id)} AND expires_at > :from AND expires_at <= :until
               ORDER BY expires_at LIMIT :limit FOR UPDATE SKIP LOCKED))
             """);
 
-    /** The next entries of moved_delivery, and whether each delivery is still at that position. */
-    private static final String MOVES = CitusSql.expand("""
+    /** Reads the next entries of {@code moved_delivery}, and whether each delivery is still at that position. */
+    private static final String MOVES = MessageSql.expand("""
             SELECT queue_id, consumer_group_id, id, EXISTS (
               SELECT 1 FROM delivery
-              WHERE ${inShard(queue_id)}
-                AND delivery.consumer_group_id = moved_delivery.consumer_group_id AND delivery.bucket = moved_delivery.bucket
-                AND delivery.visible_at = moved_delivery.visible_at AND delivery.id = moved_delivery.id)
+              WHERE ${inShard(queue_id)} AND delivery.consumer_group_id = moved_delivery.consumer_group_id
+                AND delivery.bucket = moved_delivery.bucket AND delivery.visible_at = moved_delivery.visible_at
+                AND delivery.id = moved_delivery.id) AS current
             FROM moved_delivery
             WHERE ${inShard(queue_id)} AND (consumer_group_id, id) > (:consumerGroupId, :id)
             ORDER BY consumer_group_id, id LIMIT :limit
             """);
 
-    /** Deletes an entry of moved_delivery if its delivery is still not at that position. */
+    /** Deletes an entry of {@code moved_delivery}, after checking again that its delivery is not at that position. */
     private static final String OLD_MOVE = """
             DELETE FROM moved_delivery
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = :id AND NOT EXISTS (
@@ -192,19 +199,24 @@ class MessageMaintenanceRepository {
                 AND delivery.id = moved_delivery.id)
             """;
 
-    private static final String NEXT_WITH_PAYLOADS = CitusSql.expand("""
+    private static final String NEXT_WITH_PAYLOADS = MessageSql.expand("""
             SELECT queue_id FROM payload WHERE ${inShard(queue_id)} AND queue_id > :after
             ORDER BY queue_id LIMIT 1
             """);
 
-    /** Deletes the payloads of a queue for which none of its consumer groups has a delivery. Reads each of the two tables once. */
+    /**
+     * Deletes the payloads of a queue that none of its consumer groups has a delivery for. No index finds a delivery by
+     * ID alone, so {@code EXCEPT} compares the two sets and reads each table once. {@code OFFSET 0} keeps the planner
+     * from merging the subquery into a join, so it reads each consumer group by the primary key.
+     */
     private static final String SETTLED_PAYLOADS = """
             DELETE FROM payload WHERE queue_id = :queueId AND id = ANY (ARRAY(
               SELECT id FROM payload WHERE queue_id = :queueId
               EXCEPT
               SELECT kept.id FROM active_consumer_group AS active
               CROSS JOIN LATERAL (
-                SELECT id FROM delivery WHERE queue_id = :queueId AND consumer_group_id = active.consumer_group_id OFFSET 0) AS kept
+                SELECT id FROM delivery WHERE queue_id = :queueId AND consumer_group_id = active.consumer_group_id
+                OFFSET 0) AS kept
               WHERE active.queue_id = :queueId))
             """;
 
@@ -230,12 +242,12 @@ class MessageMaintenanceRepository {
         return jdbc.sql(CONSUMER_GROUPS)
                 .param("kind", fifo ? "FIFO" : "STANDARD")
                 .query((row, n) -> new MaintainedConsumerGroup(
-                        row.getLong(1),
-                        row.getInt(2),
-                        row.getString(3),
-                        row.getLong(4),
-                        row.getBoolean(5),
-                        row.getInt(6)))
+                        row.getLong("queue_id"),
+                        row.getInt("consumer_group_id"),
+                        row.getString("account"),
+                        row.getLong("retention_ms"),
+                        row.getBoolean("mns"),
+                        row.getInt("dead_letter_after")))
                 .list();
     }
 
@@ -254,9 +266,9 @@ class MessageMaintenanceRepository {
                 .param("mns", booleans(shard.rows(), MaintainedConsumerGroup::mns))
                 .param("limit", MESSAGE_GROUPS)
                 .query((row, n) -> {
-                    MaintainedConsumerGroup owner = Objects.requireNonNull(byId.get(row.getInt(1)));
+                    MaintainedConsumerGroup owner = Objects.requireNonNull(byId.get(row.getInt("consumer_group_id")));
                     return new LockedMessageGroup(
-                            owner, new MessageGroupKey(owner.queueId(), owner.id(), row.getString(2)));
+                            owner, new MessageGroupKey(owner.queueId(), owner.id(), row.getString("message_group")));
                 })
                 .list();
     }
@@ -283,7 +295,7 @@ class MessageMaintenanceRepository {
     private static List<Expired> expired(StatementSpec statement) {
         return statement
                 .query((row, n) -> new Expired(
-                        row.getLong(1), List.of((Long[]) row.getArray(2).getArray())))
+                        row.getLong("queue_id"), List.of((Long[]) row.getArray("ids").getArray())))
                 .list();
     }
 
@@ -291,14 +303,14 @@ class MessageMaintenanceRepository {
     List<Long> queuesWithDiscarded(long until) {
         return jdbc.sql(QUEUES_WITH_DISCARDED)
                 .param("until", until)
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("queue_id"))
                 .list();
     }
 
     Optional<Discarded> lockDiscarded(Shard<Long> shard, long until) {
         return shard.sql(jdbc, DISCARDED)
                 .param("until", until)
-                .query((row, n) -> new Discarded(row.getInt(1), row.getLong(2)))
+                .query((row, n) -> new Discarded(row.getInt("consumer_group_id"), row.getLong("queue_id")))
                 .optional();
     }
 
@@ -350,7 +362,7 @@ class MessageMaintenanceRepository {
                 .param("consumerGroupId", last.consumerGroupId())
                 .param("id", last.id())
                 .param("limit", ROWS)
-                .query((row, n) -> new Move(row.getLong(1), row.getInt(2), row.getLong(3), row.getBoolean(4)))
+                .query((row, n) -> new Move(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getLong("id"), row.getBoolean("current")))
                 .list();
     }
 
@@ -366,7 +378,7 @@ class MessageMaintenanceRepository {
     List<Long> nextQueueWithPayloads(Shard<MaintainedConsumerGroup> shard, long afterQueueId) {
         return shard.sql(jdbc, NEXT_WITH_PAYLOADS)
                 .param("after", afterQueueId)
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("queue_id"))
                 .list();
     }
 

@@ -1,5 +1,8 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.message.MessageSql;
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -29,200 +32,202 @@ import org.springframework.stereotype.Repository;
 @Repository
 class MessageQueryRepository {
 
-    // Where the buckets of a group are not known, the statements step through the index from the first entry of one
-    // bucket to that of the next, however many deliveries each has.
+    
 
-    // Steps only through the buckets of channels: the first entry of any other may lie behind a million dead ones.
-    private static final String NEXT_VISIBLE = CitusSql.expand("""
-            SELECT waiting.position, min(next.visible_at)
-            FROM unnest(:position::int4[], :consumerGroupId::int4[], :bucketing::text[], :bucket::int4[], :after::int8[], :until::int8[])
+    /**
+     * Finds when the next message becomes visible within each time window, so that waiting receivers can set an alarm.
+     *
+     * <p>A FIFO queue has that time in {@code fifo_message_group}. For a standard queue, {@code used} lists the buckets
+     * that the receivers read, and each bucket costs one index lookup. Fixed buckets are listed directly, because
+     * walking through them would read their dead index entries. Only channels have to be discovered.
+     */
+    private static final String NEXT_VISIBLE = MessageSql.expand("""
+            SELECT waiting.position, min(next.visible_at) AS visible_at
+            FROM unnest(:position::int4[], :consumerGroupId::int4[], :bucketing::text[], :bucket::int4[],
+                        :after::int8[], :until::int8[])
                  AS waiting(position, consumer_group_id, bucketing, bucket, after, until)
             CROSS JOIN LATERAL (
               (SELECT ready_at AS visible_at FROM fifo_message_group
-               WHERE ${inShard(queue_id)}
-                 AND waiting.bucketing = 'FIFO' AND consumer_group_id = waiting.consumer_group_id
-                 AND ready_at > waiting.after AND ready_at <= waiting.until AND ready_at < 9000000000000000000
+               WHERE ${inShard(queue_id)} AND waiting.bucketing = 'FIFO'
+                 AND consumer_group_id = waiting.consumer_group_id
+                 AND ready_at > waiting.after AND ready_at <= waiting.until AND ${hasMessages(ready_at)}
                ORDER BY ready_at LIMIT 1)
               UNION ALL
               (SELECT earliest.visible_at
                FROM (
-                 SELECT unnest(ARRAY[-3, -2, -1]) WHERE waiting.bucketing = 'NONE'
+                 SELECT unnest(ARRAY[${groupedReceivedBucket}, ${groupedBucket}, ${receivedBucket}])
+                 WHERE waiting.bucketing = 'NONE'
                  UNION ALL
-                 SELECT generate_series(1, 16) WHERE waiting.bucketing = 'PRIORITY'
+                 SELECT generate_series(1, ${maxPriority}) WHERE waiting.bucketing = 'PRIORITY'
                  UNION ALL
                  SELECT waiting.bucket WHERE waiting.bucketing <> 'FIFO'
                  UNION ALL
-                 SELECT channels.bucket FROM (VALUES (-2147483648, -1), (1, 2147483647)) AS buckets(low, high)
-                 CROSS JOIN LATERAL (
-                   WITH RECURSIVE walk AS (
-                     SELECT buckets.low::int8 - 1 AS bucket
-                     UNION ALL
-                     SELECT following.bucket FROM walk CROSS JOIN LATERAL (
-                       SELECT bucket FROM delivery
-                       WHERE ${inShard(queue_id)}
-                         AND consumer_group_id = waiting.consumer_group_id AND bucket > walk.bucket AND bucket <= buckets.high
-                       ORDER BY bucket LIMIT 1) AS following)
-                   SELECT bucket::int4 FROM walk WHERE bucket >= buckets.low) AS channels
+                 SELECT channels.bucket
+                 FROM ${channelBuckets(${inShard(queue_id)} AND consumer_group_id = waiting.consumer_group_id)}
+                      AS channels
                  WHERE waiting.bucketing = 'ANY_CHANNEL') AS used(bucket)
                CROSS JOIN LATERAL (
                  SELECT visible_at FROM delivery
-                 WHERE ${inShard(queue_id)}
-                   AND consumer_group_id = waiting.consumer_group_id AND bucket = used.bucket
-                   AND visible_at > waiting.after AND visible_at <= waiting.until ORDER BY visible_at LIMIT 1) AS earliest)) AS next
+                 WHERE ${inShard(queue_id)} AND consumer_group_id = waiting.consumer_group_id AND bucket = used.bucket
+                   AND visible_at > waiting.after AND visible_at <= waiting.until
+                 ORDER BY visible_at LIMIT 1) AS earliest)) AS next
             GROUP BY waiting.position
             """);
 
-    private static final String CHANNELS = """
-            SELECT next.channel FROM (
-              WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                 ORDER BY consumer_group_id, bucket LIMIT 1)
-                UNION ALL
-                SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
-                        ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
-                FROM walk WHERE walk.bucket IS NOT NULL)
-              SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
+    /** Lists the channels of a consumer group, by reading the first unexpired message of each bucket. */
+    private static final String CHANNELS = MessageSql.expand("""
+            SELECT next.channel
+            FROM ${allBuckets(queue_id = :queueId AND consumer_group_id = :consumerGroupId)} AS used
             CROSS JOIN LATERAL (
               SELECT channel FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket AND sent_at > :sentAfter
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket
+                AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT 1) AS next
             WHERE next.channel IS NOT NULL ORDER BY next.channel
-            """;
+            """);
 
-    private static final String PEEK = """
-            SELECT next.bucket, next.visible_at, next.id, next.receive_count, coalesce(next.first_received_at, 0),
-                   next.sent_at, next.source, next.channel, coalesce(next.attributes, payload.attributes),
-                   coalesce(next.body, payload.body)
-            FROM (
-              WITH RECURSIVE walk AS (
-                (SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                 ORDER BY consumer_group_id, bucket LIMIT 1)
-                UNION ALL
-                SELECT (SELECT delivery.bucket FROM delivery
-                        WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket > walk.bucket
-                        ORDER BY delivery.consumer_group_id, delivery.bucket LIMIT 1)
-                FROM walk WHERE walk.bucket IS NOT NULL)
-              SELECT bucket FROM walk WHERE bucket IS NOT NULL) AS used(bucket)
+    /**
+     * Reads the first visible messages of each bucket, and keeps the first ones in the order of a claim. Going bucket
+     * by bucket means that it never reads the hidden messages at the end of a bucket.
+     */
+    private static final String PEEK = MessageSql.expand("""
+            SELECT next.bucket, next.visible_at, next.id, next.receive_count, next.first_received_at, next.sent_at,
+                   next.source, next.channel, coalesce(next.attributes, payload.attributes) AS attributes,
+                   coalesce(next.body, payload.body) AS body
+            FROM ${allBuckets(queue_id = :queueId AND consumer_group_id = :consumerGroupId)} AS used
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket AND visible_at <= :now AND sent_at > :sentAfter
-                AND coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
-                             (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0) FROM payload
-                              WHERE queue_id = :queueId AND id = delivery.id)) <= :maxMessageBytes
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket
+                AND visible_at <= :now AND sent_at > :sentAfter
+                AND coalesce(${bytesOf(delivery)},
+                             (SELECT ${bytesOf(payload)} FROM payload WHERE queue_id = :queueId AND id = delivery.id))
+                    <= :maxMessageBytes
               ORDER BY visible_at, id LIMIT :limit) AS next
             LEFT JOIN payload ON next.body IS NULL AND payload.queue_id = :queueId AND payload.id = next.id
             ORDER BY next.bucket, next.visible_at, next.id LIMIT :limit
-            """;
+            """);
 
-    private static final String PEEK_FIFO = """
-            SELECT head.message_group, head.sequence, head.id, head.receive_count, coalesce(head.first_received_at, 0),
-                   head.sent_at, head.source, head.attributes, head.body
+    /**
+     * Reads the messages that a claim on a FIFO queue would deliver. {@code ready} chooses the message groups whose
+     * first unexpired message can be delivered. {@code head} reads each group up to the first message that is hidden or
+     * too large, which blocks those behind it.
+     */
+    private static final String PEEK_FIFO = MessageSql.expand("""
+            SELECT head.message_group, head.sequence, head.id, head.receive_count, head.first_received_at,
+                   head.sent_at, head.source, head.attributes, head.body, head.visible_at
             FROM (
               SELECT message_group, ready_at, first_sequence FROM fifo_message_group AS candidate
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at <= :now AND ready_at < 9000000000000000000
-                AND (SELECT visible_at <= :now AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND ready_at <= :now AND ${hasMessages(ready_at)}
+                AND (SELECT visible_at <= :now AND ${bytesOf(fifo_delivery)} <= :maxMessageBytes
                      FROM fifo_delivery
-                     WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = candidate.message_group
-                       AND sequence >= candidate.first_sequence AND sent_at > :sentAfter
+                     WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                       AND message_group = candidate.message_group AND sequence >= candidate.first_sequence
+                       AND sent_at > :sentAfter
                      ORDER BY sequence LIMIT 1)
               ORDER BY ready_at, first_sequence LIMIT :limit) AS ready
             CROSS JOIN LATERAL (
-              SELECT *, bool_and(visible_at <= :now AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes)
+              SELECT *, bool_and(visible_at <= :now AND ${bytesOf(fifo_delivery)} <= :maxMessageBytes)
                           OVER (ORDER BY sequence) AS deliverable
               FROM fifo_delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = ready.message_group AND sequence >= ready.first_sequence
-                AND sent_at > :sentAfter
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = ready.message_group
+                AND sequence >= ready.first_sequence AND sent_at > :sentAfter
               ORDER BY sequence LIMIT :perGroup) AS head
             WHERE head.deliverable ORDER BY ready.ready_at, ready.first_sequence, head.sequence LIMIT :limit
-            """;
+            """);
 
-    // PostgreSQL knows the size of a body without reading it, so bodies beyond the size limit are never read.
-    private static final String BROWSE = """
+    /**
+     * Reads the first messages in the order of a claim, until their running total reaches {@code :bytes}, and returns
+     * them in the order of sending. PostgreSQL knows the size of a body without reading it, so bodies beyond the limit
+     * are never read.
+     */
+    private static final String BROWSE = MessageSql.expand("""
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel, attributes, body
             FROM (
-              SELECT *, coalesce(sum(octet_length(body) + coalesce(octet_length(attributes), 0))
-                          OVER (ORDER BY bucket, visible_at, id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) AS before
+              SELECT *, coalesce(sum(${bytesOf(found)}) OVER (
+                          ORDER BY bucket, visible_at, id ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0)
+                        AS before
               FROM (
                 SELECT delivery.bucket, delivery.visible_at, delivery.id, delivery.receive_count,
-                       coalesce(delivery.first_received_at, 0) AS first_received_at, delivery.sent_at, delivery.source,
-                       delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                       delivery.first_received_at, delivery.sent_at, delivery.source, delivery.channel,
+                       coalesce(delivery.attributes, payload.attributes) AS attributes,
                        coalesce(delivery.body, payload.body) AS body
                 FROM delivery
-                LEFT JOIN payload
-                  ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-                WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
+                LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
+                WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
+                  AND delivery.sent_at > :sentAfter
                   AND (delivery.visible_at <= :now
                        OR CASE WHEN delivery.receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
                   AND octet_length(coalesce(delivery.body, payload.body))
                       + coalesce(octet_length(coalesce(delivery.attributes, payload.attributes)), 0) <= :maxMessageBytes
-                ORDER BY delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id LIMIT :limit) AS found)
-              AS measured
+                ORDER BY delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
+                LIMIT :limit) AS found) AS measured
             WHERE before < :bytes ORDER BY id
-            """;
+            """);
 
-    private static final String BROWSE_FIFO = """
+    /** Like {@link #BROWSE}. No index has the order of sending across message groups, so it sorts the whole queue. */
+    private static final String BROWSE_FIFO = MessageSql.expand("""
             SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body,
                    visible_at
             FROM (
-              SELECT *, coalesce(sum(octet_length(body) + coalesce(octet_length(attributes), 0))
-                          OVER (ORDER BY sequence ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) AS before
+              SELECT *, coalesce(sum(${bytesOf(found)}) OVER (
+                          ORDER BY sequence ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) AS before
               FROM (
-                SELECT message_group, sequence, id, receive_count, coalesce(first_received_at, 0) AS first_received_at,
-                       sent_at, source, attributes, body, visible_at
+                SELECT message_group, sequence, id, receive_count, first_received_at, sent_at, source, attributes, body,
+                       visible_at
                 FROM fifo_delivery
                 WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
-                  AND (visible_at <= :now OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
-                  AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
+                  AND (visible_at <= :now
+                       OR CASE WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END)
+                  AND ${bytesOf(fifo_delivery)} <= :maxMessageBytes
                 ORDER BY sequence LIMIT :limit) AS found) AS measured
             WHERE before < :bytes ORDER BY sequence
-            """;
+            """);
 
-    // COUNT needs only the index. The other statements read the rows, because they leave out expired messages.
+    /** Counts the messages of a standard queue by state. It includes expired messages, and so needs only the index. */
     private static final String COUNT = """
-            SELECT count(*) FILTER (WHERE visible_at <= :now),
-                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
-                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
+            SELECT count(*) FILTER (WHERE visible_at <= :now) AS visible,
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0) AS in_flight,
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0) AS delayed
             FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
             """;
 
-    private static final String COUNT_UNEXPIRED = """
-            SELECT count(*) FILTER (WHERE visible_at <= :now),
-                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
-                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
-            """;
+    /** Leaves out expired messages, for which it must read the rows. */
+    private static final String COUNT_UNEXPIRED = COUNT + "AND sent_at > :sentAfter\n";
 
-    private static final String COUNT_IN_FLIGHT = """
-            SELECT count(*) FROM delivery
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket IN (-3, -1) AND visible_at > :now AND sent_at > :sentAfter
-            """;
+    /**
+     * Counts the messages in flight on an SQS standard queue. They have their own buckets, so the backlog is not read.
+     */
+    private static final String COUNT_IN_FLIGHT = MessageSql.expand("""
+            SELECT count(*) AS in_flight FROM delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              AND bucket IN (${groupedReceivedBucket}, ${receivedBucket}) AND visible_at > :now AND sent_at > :sentAfter
+            """);
 
-    private static final String COUNT_CHANNEL = """
-            SELECT count(*) FILTER (WHERE visible_at <= :now),
-                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
-                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
-              AND bucket = :bucket AND channel = :channel
-            """;
+    private static final String COUNT_CHANNEL = COUNT_UNEXPIRED + "AND bucket = :bucket AND channel = :channel";
 
     private static final String COUNT_FIFO = """
-            SELECT count(*) FILTER (WHERE visible_at <= :now),
-                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0),
-                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0)
-            FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
+            SELECT count(*) FILTER (WHERE visible_at <= :now) AS visible,
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count > 0) AS in_flight,
+                   count(*) FILTER (WHERE visible_at > :now AND receive_count = 0) AS delayed
+            FROM fifo_delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sent_at > :sentAfter
             """;
 
-    // The four bytes after the first hold the size of the user attributes, see PackedAttributes.
+    /**
+     * Adds up the sizes of bodies and user attributes. Bytes 2 to 5 of the packed attributes hold the size of the user
+     * attributes (see {@link PackedAttributes}); the detour through hexadecimal turns them into an integer.
+     */
     private static final String SIZE = """
             SELECT coalesce(sum(octet_length(body) + CASE WHEN attributes IS NULL THEN 0
-                     ELSE ('x' || encode(substring(attributes FROM 2 FOR 4), 'hex'))::bit(32)::int END), 0)
+                     ELSE ('x' || encode(substring(attributes FROM 2 FOR 4), 'hex'))::bit(32)::int END), 0) AS bytes
             FROM (
               SELECT coalesce(delivery.body, payload.body) AS body,
                      coalesce(delivery.attributes, payload.attributes) AS attributes
               FROM delivery
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-              WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.sent_at > :sentAfter
+              WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
+                AND delivery.sent_at > :sentAfter
                 AND (:channel::text IS NULL OR delivery.bucket = :bucket AND delivery.channel = :channel)) AS message
             """;
 
@@ -252,12 +257,11 @@ class MessageQueryRepository {
                         "bucket",
                         ints(
                                 windows,
-                                window -> window.channel() == null
-                                        ? 0
+                                window -> window.channel() == null ? Buckets.DEFAULT
                                         : window.channel().bucket()))
                 .param("after", longs(windows, VisibilityWindow::after))
                 .param("until", longs(windows, VisibilityWindow::until))
-                .query((row, n) -> new NextVisible(row.getInt(1), row.getLong(2)))
+                .query((row, n) -> new NextVisible(row.getInt("position"), row.getLong("visible_at")))
                 .list();
     }
 
@@ -275,7 +279,7 @@ class MessageQueryRepository {
                 .param("queueId", queueId)
                 .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
-                .query((row, n) -> row.getString(1))
+                .query((row, n) -> row.getString("channel"))
                 .list();
     }
 
@@ -316,8 +320,8 @@ class MessageQueryRepository {
                 .param("bytes", browse.bytes())
                 .param("maxMessageBytes", maxMessageBytes)
                 .query((row, n) -> queue.isFifo()
-                        ? new Browsed(fifoMessage(row), row.getLong(10))
-                        : new Browsed(standardMessage(row), row.getLong(2)))
+                        ? new Browsed(fifoMessage(row), row.getLong("visible_at"))
+                        : new Browsed(standardMessage(row), row.getLong("visible_at")))
                 .list();
     }
 
@@ -353,7 +357,7 @@ class MessageQueryRepository {
         return count.param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
-                .query((row, n) -> new MessageCounts(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .query((row, n) -> new MessageCounts(row.getLong("visible"), row.getLong("in_flight"), row.getLong("delayed")))
                 .list()
                 .get(0);
     }
@@ -365,7 +369,7 @@ class MessageQueryRepository {
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .param("sentAfter", sentAfter)
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("in_flight"))
                 .list()
                 .get(0);
     }
@@ -376,9 +380,9 @@ class MessageQueryRepository {
                 .param("queueId", queueId)
                 .param("consumerGroupId", consumerGroupId)
                 .param("sentAfter", sentAfter)
-                .param("bucket", channel == null ? 0 : channel.bucket())
+                .param("bucket", channel == null ? Buckets.DEFAULT : channel.bucket())
                 .param("channel", channel == null ? null : channel.name())
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("bytes"))
                 .list()
                 .get(0);
     }

@@ -1,5 +1,8 @@
 package dev.polyqueue.engine.message.search;
 
+import java.util.Map;
+import dev.polyqueue.engine.message.MessageSql;
+import dev.polyqueue.engine.message.Buckets;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.message.Channel;
@@ -35,6 +38,7 @@ class MessageSearchRepository {
     /** Comes after the names of all message groups, which are in ASCII. */
     private static final String LAST_GROUP = "\uFFFD";
 
+    /** Searches a bucket from a position onwards, in the order of the primary key. */
     private static final String OLDEST_FIRST = step("""
             SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
                    delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
@@ -42,11 +46,13 @@ class MessageSearchRepository {
                    coalesce(delivery.body, payload.body) AS body
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
+            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
+              AND delivery.bucket = :bucket
               AND (delivery.visible_at, delivery.id) > (:visibleAt, :id) AND delivery.visible_at <= :last
             ORDER BY delivery.visible_at, delivery.id LIMIT :rows
             """);
 
+    /** Searches a bucket from a position backwards. */
     private static final String NEWEST_FIRST = step("""
             SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
                    delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
@@ -54,17 +60,22 @@ class MessageSearchRepository {
                    coalesce(delivery.body, payload.body) AS body
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket
+            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
+              AND delivery.bucket = :bucket
               AND (delivery.visible_at, delivery.id) < (:visibleAt, :id) AND delivery.visible_at > :last
             ORDER BY delivery.visible_at DESC, delivery.id DESC LIMIT :rows
             """);
 
-    // Sorts the index of the whole consumer group, but reads only the rows that the step needs.
+    /**
+     * Searches all buckets in the order of the message IDs; {@code :direction} is 1 or -1. It sorts the index entries
+     * of the whole consumer group, but reads only the rows that this step needs.
+     */
     private static final String BY_ID = step("""
             SELECT sorted.bucket, sorted.visible_at, sorted.id, NULL AS message_group, 0 AS sequence, found.*
             FROM (
               SELECT bucket, visible_at, id FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id * :direction::int8 > :id::int8 * :direction::int8
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND id * :direction::int8 > :id::int8 * :direction::int8
               ORDER BY id * :direction::int8 LIMIT :rows) AS sorted
             CROSS JOIN LATERAL (
               SELECT delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
@@ -72,121 +83,147 @@ class MessageSearchRepository {
                      coalesce(delivery.body, payload.body) AS body
               FROM delivery
               LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-              WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = sorted.bucket
-                AND delivery.visible_at = sorted.visible_at AND delivery.id = sorted.id
+              WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
+                AND delivery.bucket = sorted.bucket AND delivery.visible_at = sorted.visible_at
+                AND delivery.id = sorted.id
               LIMIT 1) AS found
             """);
 
+    /** Searches a FIFO queue from a position onwards, by message group and sequence number. */
     private static final String FIFO = step("""
-            SELECT 0 AS bucket, NULL AS channel, * FROM fifo_delivery
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND (message_group, sequence) > (:messageGroup, :sequence)
-              AND message_group <= :lastGroup
+            SELECT ${defaultBucket} AS bucket, NULL AS channel, * FROM fifo_delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              AND (message_group, sequence) > (:messageGroup, :sequence) AND message_group <= :lastGroup
             ORDER BY message_group, sequence LIMIT :rows
             """);
 
     private static final String HAS_AFTER = """
             SELECT EXISTS (
               SELECT FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id * :direction::int8 > :id::int8 * :direction::int8)
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND id * :direction::int8 > :id::int8 * :direction::int8)
             """;
 
     private static final String COUNT_UP_TO = """
-            SELECT count(*) FROM (SELECT FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId LIMIT :limit) AS few
+            SELECT count(*) FROM (
+              SELECT FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              LIMIT :limit) AS few
             """;
 
     private static final String NEXT_BUCKET = """
-            SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket > :bucket
+            SELECT bucket FROM delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket > :bucket
             ORDER BY consumer_group_id, bucket LIMIT 1
             """;
 
     private static final String PREVIOUS_BUCKET = """
-            SELECT bucket FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket < :bucket
+            SELECT bucket FROM delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket < :bucket
             ORDER BY consumer_group_id DESC, bucket DESC LIMIT 1
             """;
 
     private static final String FIND = """
-            SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL, 0, delivery.receive_count,
-                   delivery.first_received_at, delivery.sent_at, delivery.source, delivery.channel,
-                   coalesce(delivery.attributes, payload.attributes),
-                   CASE WHEN :withBody::boolean THEN coalesce(delivery.body, payload.body) END,
-                   octet_length(coalesce(delivery.body, payload.body))
+            SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
+                   delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
+                   delivery.channel, coalesce(delivery.attributes, payload.attributes) AS attributes,
+                   CASE WHEN :withBody::boolean THEN coalesce(delivery.body, payload.body) END AS body,
+                   octet_length(coalesce(delivery.body, payload.body)) AS body_bytes
             FROM delivery
             LEFT JOIN payload ON delivery.body IS NULL AND payload.queue_id = :queueId AND payload.id = delivery.id
-            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt
-              AND delivery.id = :id
+            WHERE delivery.queue_id = :queueId AND delivery.consumer_group_id = :consumerGroupId
+              AND delivery.bucket = :bucket AND delivery.visible_at = :visibleAt AND delivery.id = :id
               AND octet_length(coalesce(delivery.body, payload.body))
                   + coalesce(octet_length(coalesce(delivery.attributes, payload.attributes)), 0) <= :maxMessageBytes
             """;
 
-    // Reads the index of the whole group, but no row except the right one.
+    /** Finds a message by its ID. This reads the index of the whole consumer group, but only one row. */
     private static final String FIND_POSITION = """
-            SELECT bucket, visible_at, id FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = ANY (:ids::int8[]) LIMIT 1
+            SELECT bucket, visible_at, id FROM delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND id = ANY (:ids::int8[]) LIMIT 1
             """;
 
-    // The first sequence number of a message is its id, unless that of its message group was higher.
+    /**
+     * Finds a FIFO message by its ID, using only the index. The sequence number of a message is its ID, unless its
+     * message group had already reached a higher number.
+     */
     private static final String FIND_SEQUENCE = """
             SELECT message_group, sequence FROM fifo_delivery
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sequence = ANY (:ids::int8[]) LIMIT 1
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND sequence = ANY (:ids::int8[])
+            LIMIT 1
             """;
 
-    private static final String FIND_FIFO = """
-            SELECT 0, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source, NULL,
-                   attributes, CASE WHEN :withBody::boolean THEN body END, octet_length(body)
+    private static final String FIND_FIFO = MessageSql.expand("""
+            SELECT ${defaultBucket} AS bucket, visible_at, id, message_group, sequence, receive_count,
+                   first_received_at, sent_at, source, NULL AS channel, attributes,
+                   CASE WHEN :withBody::boolean THEN body END AS body, octet_length(body) AS body_bytes
             FROM fifo_delivery
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup AND sequence = :sequence
-              AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
-            """;
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+              AND sequence = :sequence AND ${bytesOf(fifo_delivery)} <= :maxMessageBytes
+            """);
 
-    private static final String GROUPS = """
-            SELECT 0, first.visible_at, first.id, first.message_group, first.sequence, first.receive_count,
-                   first.first_received_at, first.sent_at, first.source, NULL, NULL::bytea,
-                   substring(first.body FROM 1 FOR :bodyBytes), octet_length(first.body), counted.messages,
-                   chosen.first_sequence
+    /**
+     * Reads a page of message groups, the oldest first. Each comes with the beginning of its first message, and with a
+     * message count that stops at {@code :maxCounted}.
+     */
+    private static final String GROUPS = MessageSql.expand("""
+            SELECT ${defaultBucket} AS bucket, first.visible_at, first.id, first.message_group, first.sequence,
+                   first.receive_count, first.first_received_at, first.sent_at, first.source, NULL AS channel,
+                   NULL::bytea AS attributes, substring(first.body FROM 1 FOR :bodyBytes) AS body,
+                   octet_length(first.body) AS body_bytes, counted.messages, chosen.first_sequence AS cursor
             FROM (
               SELECT message_group, first_sequence FROM fifo_message_group
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND ready_at > :readyAfter AND ${hasMessages(ready_at)}
                 AND first_sequence > :after AND (:pattern = '' OR message_group ~ :pattern)
                 AND position(:exact IN message_group) > 0
               ORDER BY first_sequence LIMIT :limit) AS chosen
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
               ORDER BY sequence LIMIT 1) AS first
             CROSS JOIN LATERAL (
               SELECT count(*) AS messages FROM (
                 SELECT 1 FROM fifo_delivery
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                  AND message_group = chosen.message_group AND sequence >= chosen.first_sequence
                 LIMIT :maxCounted) AS few) AS counted
             ORDER BY chosen.first_sequence
-            """;
+            """);
 
-    // Reads the first message of every group.
-    private static final String MOST_RECEIVED_GROUPS = """
-            SELECT 0, first.visible_at, first.id, first.message_group, first.sequence, first.receive_count,
-                   first.first_received_at, first.sent_at, first.source, NULL, NULL::bytea,
-                   substring(first.body FROM 1 FOR :bodyBytes), octet_length(first.body), counted.messages, 0
+    /**
+     * Like {@link #GROUPS}, but sorted by the receive count of the first message, which it must read for every group.
+     */
+    private static final String MOST_RECEIVED_GROUPS = MessageSql.expand("""
+            SELECT ${defaultBucket} AS bucket, first.visible_at, first.id, first.message_group, first.sequence,
+                   first.receive_count, first.first_received_at, first.sent_at, first.source, NULL AS channel,
+                   NULL::bytea AS attributes, substring(first.body FROM 1 FOR :bodyBytes) AS body,
+                   octet_length(first.body) AS body_bytes, counted.messages, 0 AS cursor
             FROM (
               SELECT first.* FROM fifo_message_group
               CROSS JOIN LATERAL (
                 SELECT * FROM fifo_delivery
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = fifo_message_group.message_group AND sequence >= fifo_message_group.first_sequence
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                  AND message_group = fifo_message_group.message_group AND sequence >= fifo_message_group.first_sequence
                 ORDER BY sequence LIMIT 1) AS first
-              WHERE fifo_message_group.queue_id = :queueId AND fifo_message_group.consumer_group_id = :consumerGroupId AND ready_at > :readyAfter AND ready_at < 9000000000000000000
+              WHERE fifo_message_group.queue_id = :queueId AND fifo_message_group.consumer_group_id = :consumerGroupId
+                AND ready_at > :readyAfter AND ${hasMessages(ready_at)}
                 AND first.receive_count > 0 AND (:pattern = '' OR fifo_message_group.message_group ~ :pattern)
                 AND position(:exact IN fifo_message_group.message_group) > 0
               ORDER BY first.receive_count DESC, first.sequence LIMIT :limit) AS first
             CROSS JOIN LATERAL (
               SELECT count(*) AS messages FROM (
                 SELECT 1 FROM fifo_delivery
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = first.message_group AND sequence >= first.sequence
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                  AND message_group = first.message_group AND sequence >= first.sequence
                 LIMIT :maxCounted) AS few) AS counted
             ORDER BY first.receive_count DESC, first.sequence
-            """;
+            """);
 
-    private static final String COUNT_GROUPS = """
-            SELECT count(*), count(*) FILTER (WHERE ready_at > :now) FROM fifo_message_group
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ready_at < 9000000000000000000
-            """;
+    private static final String COUNT_GROUPS = MessageSql.expand("""
+            SELECT count(*) AS total, count(*) FILTER (WHERE ready_at > :now) AS blocked FROM fifo_message_group
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND ${hasMessages(ready_at)}
+            """);
 
     private final JdbcClient jdbc;
     private final long maxMessageBytes;
@@ -197,45 +234,53 @@ class MessageSearchRepository {
     }
 
     /**
-     * A statement that selects from the given rows those that match, and the last one that it has read, because the next
-     * step continues after it. It reads fewer rows, and returns fewer, if they are large. A message that is too
-     * large for this server never matches.
+     * Builds one step of a search around a query for the next rows. From the inside out:
      *
-     * <p>A body may contain a text in encoded form if it has an escape, begins like Base64, XML or a JSON string, or has
-     * a field of the envelopes of SNS, MNS, CloudEvents or Celery.
+     * <ol>
+     *   <li>{@code step} adds up the body sizes, so that the step can end after {@code :maxBytes}.
+     *   <li>{@code marked} decides whether each row matches. A message that is too large for this server never does.
+     *   <li>{@code chosen} keeps the matches, and also the last row, because the next step continues after it.
+     *   <li>The outer query ends the page after {@code :maxReturnedBytes}, and shortens the bodies.
+     * </ol>
+     *
+     * <p>A body also matches if it may contain the text in encoded form, which the caller then checks. That is assumed
+     * if it contains a backslash, begins like Base64, XML or a JSON string, or has a field of the envelopes of SNS,
+     * MNS, CloudEvents or Celery.
      */
     private static String step(String rows) {
-        return """
-                SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at, source,
-                       channel, CASE WHEN matches THEN attributes END,
-                       CASE WHEN matches THEN substring(body FROM 1 FOR :bodyBytes) END, octet_length(body), matches, number
+        return MessageSql.expand("""
+                SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at,
+                       source, channel, CASE WHEN matches THEN attributes END AS attributes,
+                       CASE WHEN matches THEN substring(body FROM 1 FOR :bodyBytes) END AS body,
+                       octet_length(body) AS body_bytes, matches, number
                 FROM (
                   SELECT *, sum(least(octet_length(body), :bodyBytes) + coalesce(octet_length(attributes), 0))
                               OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS returned_before
                   FROM (
                     SELECT *, row_number() OVER () AS number, lead(false, 1, true) OVER () AS last,
-                           CASE WHEN visible_at <= :now THEN :visible::boolean
-                                WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
-                             AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
-                             AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
-                             AND (:source = '' OR source = :source)
-                             AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
-                             AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
-                               AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
-                                 AND CASE WHEN :pattern = '' THEN true
-                                          WHEN position(decode('00', 'hex') IN body) > 0 THEN position(:text::bytea IN body) > 0
-                                          ELSE convert_from(body, 'UTF8') ~ :pattern END)
-                               OR substring(body FOR 1) <> '{'
-                                 AND encode(substring(body FOR 24), 'escape') ~ '^[[:space:]]*(["<]|[A-Za-z0-9+/=]*[[:space:]]*$)'
-                               OR position(decode('5c', 'hex') IN body) > 0 OR position('Topic' IN body) > 0
-                               OR position('specversion' IN body) > 0 OR position('content-type' IN body) > 0) AS matches
+                      CASE WHEN visible_at <= :now THEN :visible::boolean
+                           WHEN receive_count > 0 THEN :inFlight::boolean ELSE :delayed::boolean END
+                      AND sent_at > :sentAfter AND sent_at >= :sentFrom AND sent_at < :sentUntil
+                      AND ${bytesOf(step)} <= :maxMessageBytes
+                      AND (:source = '' OR source = :source)
+                      AND (:attribute::bytea = '' OR position(:attribute::bytea IN attributes) > 0)
+                      AND ((:moreText::bytea = '' OR position(:moreText::bytea IN body) > 0)
+                        AND (id = ANY (:ids::int8[]) OR (:exact::bytea = '' OR position(:exact::bytea IN body) > 0)
+                          AND CASE WHEN :pattern = '' THEN true
+                                   WHEN position(${nullByte} IN body) > 0 THEN position(:text::bytea IN body) > 0
+                                   ELSE convert_from(body, 'UTF8') ~ :pattern END)
+                        OR substring(body FOR 1) <> '{' AND encode(substring(body FOR 24), 'escape')
+                                                            ~ '^[[:space:]]*(["<]|[A-Za-z0-9+/=]*[[:space:]]*$)'
+                        OR position(${backslash} IN body) > 0 OR position('Topic' IN body) > 0
+                        OR position('specversion' IN body) > 0 OR position('content-type' IN body) > 0) AS matches
                     FROM (
-                      SELECT *, sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
-                      FROM (%s) AS next) AS step
+                      SELECT *, sum(octet_length(body))
+                                  OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                      FROM (${rows}) AS next) AS step
                     WHERE coalesce(bytes_before, 0) < :maxBytes) AS marked
                   WHERE matches OR last LIMIT :limit) AS chosen
                 WHERE coalesce(returned_before, 0) < :maxReturnedBytes
-                """.formatted(rows);
+                """, Map.of("rows", rows, "nullByte", "decode('00', 'hex')", "backslash", "decode('5c', 'hex')"));
     }
 
     /**
@@ -317,7 +362,7 @@ class MessageSearchRepository {
     /** When the last message that can match became visible. Those that were never received did after their delay. */
     private static long lastVisible(Queue queue, int bucket, SearchCriteria criteria) {
         boolean neverReceived = queue.settings().bucketing() == Bucketing.NONE
-                && (bucket == Channel.NO_BUCKET || bucket == Channel.GROUPED_BUCKET);
+                && Buckets.isNeverReceived(bucket);
         return neverReceived && criteria.sentUntil() < Long.MAX_VALUE - MAX_DELAY_MILLIS
                 ? criteria.sentUntil() + MAX_DELAY_MILLIS
                 : Long.MAX_VALUE;
@@ -360,7 +405,7 @@ class MessageSearchRepository {
                 .param("bodyBytes", criteria.bodyBytes())
                 .param("rows", rows)
                 .param("limit", limit)
-                .query((row, n) -> new Row(found(row), row.getBoolean(14), row.getInt(15)))
+                .query((row, n) -> new Row(found(row), row.getBoolean("matches"), row.getInt("number")))
                 .list();
     }
 
@@ -385,7 +430,7 @@ class MessageSearchRepository {
                 .param("bodyBytes", PREVIEW_BYTES)
                 .param("maxCounted", MessageGroup.MAX_COUNTED)
                 .param("limit", limit)
-                .query((row, n) -> new MessageGroup(row.getString(4), found(row), row.getInt(14), row.getLong(15)))
+                .query((row, n) -> new MessageGroup(row.getString("message_group"), found(row), row.getInt("messages"), row.getLong("cursor")))
                 .list();
     }
 
@@ -395,7 +440,7 @@ class MessageSearchRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
-                .query((row, n) -> new MessageGroups(groups, row.getLong(1), row.getLong(2)))
+                .query((row, n) -> new MessageGroups(groups, row.getLong("total"), row.getLong("blocked")))
                 .optional()
                 .orElseThrow();
     }
@@ -406,7 +451,7 @@ class MessageSearchRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("bucket", bucket)
-                .query((row, n) -> row.getInt(1))
+                .query((row, n) -> row.getInt("bucket"))
                 .optional();
     }
 
@@ -436,7 +481,7 @@ class MessageSearchRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("ids", longs(ids, Long::longValue))
-                .query((row, n) -> MessagePosition.standard(row.getInt(1), row.getLong(2), row.getLong(3)))
+                .query((row, n) -> MessagePosition.standard(row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id")))
                 .optional();
     }
 
@@ -447,7 +492,7 @@ class MessageSearchRepository {
                         .param("queueId", queue.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("ids", longs(ids, Long::longValue))
-                        .query((row, n) -> new MessagePosition(0, 0, 0, row.getLong(2), row.getString(1)))
+                        .query((row, n) -> new MessagePosition(0, 0, 0, row.getLong("sequence"), row.getString("message_group")))
                         .optional()
                 : position(queue, consumerGroupId, ids);
         return position.isEmpty()
@@ -471,26 +516,26 @@ class MessageSearchRepository {
     }
 
     private static FoundMessage found(ResultSet row) throws SQLException {
-        int bucket = row.getInt(1);
-        long visibleAt = row.getLong(2);
-        long id = row.getLong(3);
-        String messageGroup = row.getString(4);
-        long sequence = row.getLong(5);
-        String channel = row.getString(10);
-        byte @Nullable [] body = row.getBytes(12);
+        int bucket = row.getInt("bucket");
+        long visibleAt = row.getLong("visible_at");
+        long id = row.getLong("id");
+        String messageGroup = row.getString("message_group");
+        long sequence = row.getLong("sequence");
+        String channel = row.getString("channel");
+        byte @Nullable [] body = row.getBytes("body");
         Message message = new Message(
                 id,
                 body == null ? new byte[0] : body,
-                PackedAttributes.unpack(row.getBytes(11)),
-                row.getLong(8),
-                channel == null ? Math.max(bucket, 0) : 0,
+                PackedAttributes.unpack(row.getBytes("attributes")),
+                row.getLong("sent_at"),
+                Buckets.priority(bucket, channel),
                 channel == null ? null : new Channel(channel, bucket),
                 messageGroup,
                 sequence,
-                row.getString(9));
+                row.getString("source"));
         MessagePosition position =
                 new MessagePosition(bucket, visibleAt, id, sequence, Objects.toString(messageGroup, ""));
-        return new FoundMessage(message, position, row.getInt(6), row.getLong(7), row.getLong(13));
+        return new FoundMessage(message, position, row.getInt("receive_count"), row.getLong("first_received_at"), row.getLong("body_bytes"));
     }
 
     private static byte[] utf8(String text) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
@@ -30,60 +31,62 @@ import org.springframework.transaction.annotation.Transactional;
 class QueueDepthRepository implements QueueDepths {
 
     private static final String CONSUMER_GROUPS = """
-            SELECT queue.id, queue.dialect, queue.account, queue.region, queue.name, queue.kind = 'FIFO',
-                   consumer_group.consumer_group_id, consumer_group.dead_letters_of IS NOT NULL
+            SELECT queue.id AS queue_id, queue.dialect, queue.account, queue.region, queue.name,
+                   queue.kind = 'FIFO' AS fifo, consumer_group.consumer_group_id,
+                   consumer_group.dead_letters_of IS NOT NULL AS dead_letters
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id
             """;
 
     /**
-     * One row per queue: the counts of its consumer groups, the count of their dead-letter groups, the id of the oldest message,
-     * and the counts of blocked and of noisy message groups.
-     * For standard queues the index alone is enough. But an id has the real time of sending, so the rows are read if
-     * the account has another clock.
+     * Counts the messages of each consumer group in {@code counts}, and adds them up for each queue. Dead-letter groups
+     * get a sum of their own.
+     *
+     * <p>A standard queue is counted from the index alone. The age of its oldest message then comes from the lowest ID,
+     * which contains the real time of sending. Rows are read in two cases only: for the oldest message of an account
+     * with its own clock, and for the noisy message groups of a fair queue that has enough messages in flight.
      */
-    private static final String DEPTHS = CitusSql.expand("""
+    private static final String DEPTHS = MessageSql.expand("""
             SELECT counted.queue,
-                   coalesce(sum(counts.visible) FILTER (WHERE NOT counted.dead_letters), 0),
-                   coalesce(sum(counts.in_flight) FILTER (WHERE NOT counted.dead_letters), 0),
-                   coalesce(sum(counts.delayed) FILTER (WHERE NOT counted.dead_letters), 0),
-                   coalesce(sum(counts.visible + counts.in_flight + counts.delayed) FILTER (WHERE counted.dead_letters), 0),
-                   min(counts.oldest),
-                   sum(counts.blocked),
+                   coalesce(sum(counts.visible) FILTER (WHERE NOT counted.dead_letters), 0) AS visible,
+                   coalesce(sum(counts.in_flight) FILTER (WHERE NOT counted.dead_letters), 0) AS in_flight,
+                   coalesce(sum(counts.delayed) FILTER (WHERE NOT counted.dead_letters), 0) AS delayed,
+                   coalesce(sum(counts.visible + counts.in_flight + counts.delayed)
+                              FILTER (WHERE counted.dead_letters), 0) AS dead_letters,
+                   min(counts.oldest) AS oldest_id,
+                   sum(counts.blocked) AS blocked_groups,
                    min(CASE WHEN counted.own_clock THEN :now - counted.now + least(
                      (SELECT min(sent_at) FROM delivery
-                      WHERE ${inShard(queue_id)}
-                        AND consumer_group_id = counted.consumer_group_id),
+                      WHERE ${inShard(queue_id)} AND consumer_group_id = counted.consumer_group_id),
                      (SELECT min(sent_at) FROM fifo_delivery
-                      WHERE ${inShard(queue_id)}
-                        AND consumer_group_id = counted.consumer_group_id)) END),
+                      WHERE ${inShard(queue_id)} AND consumer_group_id = counted.consumer_group_id)) END)
+                     AS oldest_by_own_clock,
                    sum(CASE WHEN counted.fair AND counts.in_flight >= :noisyMessages THEN (
                      SELECT count(*) FROM (
                        SELECT FROM delivery
-                       WHERE ${inShard(queue_id)}
-                         AND consumer_group_id = counted.consumer_group_id AND bucket = -3 AND visible_at > counted.now
+                       WHERE ${inShard(queue_id)} AND consumer_group_id = counted.consumer_group_id
+                         AND bucket = ${groupedReceivedBucket} AND visible_at > counted.now
                        GROUP BY message_group_hash
                        HAVING count(*) >= :noisyMessages AND count(*) * :noisyOneIn > counts.in_flight) AS noisy) END)
-            FROM unnest(:queue::int8[], :consumerGroupId::int4[], :deadLetters::bool[], :fifo::bool[], :fair::bool[], :ownClock::bool[],
-                        :time::int8[]) AS counted(queue, consumer_group_id, dead_letters, fifo, fair, own_clock, now)
+                     AS noisy_groups
+            FROM unnest(:queue::int8[], :consumerGroupId::int4[], :deadLetters::bool[], :fifo::bool[], :fair::bool[],
+                        :ownClock::bool[], :time::int8[])
+                 AS counted(queue, consumer_group_id, dead_letters, fifo, fair, own_clock, now)
             CROSS JOIN LATERAL (
               SELECT count(*) FILTER (WHERE visible_at <= counted.now) AS visible,
                      count(*) FILTER (WHERE visible_at > counted.now AND receive_count > 0) AS in_flight,
-                     count(*) FILTER (WHERE visible_at > counted.now AND receive_count = 0) AS delayed, min(id) AS oldest,
-                     0 AS blocked
+                     count(*) FILTER (WHERE visible_at > counted.now AND receive_count = 0) AS delayed,
+                     min(id) AS oldest, 0 AS blocked
               FROM delivery
-              WHERE ${inShard(queue_id)}
-                AND NOT counted.fifo AND consumer_group_id = counted.consumer_group_id
+              WHERE ${inShard(queue_id)} AND NOT counted.fifo AND consumer_group_id = counted.consumer_group_id
               UNION ALL
               SELECT count(*) FILTER (WHERE visible_at <= counted.now),
                      count(*) FILTER (WHERE visible_at > counted.now AND receive_count > 0),
                      count(*) FILTER (WHERE visible_at > counted.now AND receive_count = 0), min(id),
                      (SELECT count(*) FROM fifo_message_group
-                      WHERE ${inShard(queue_id)}
-                        AND counted.fifo AND consumer_group_id = counted.consumer_group_id
-                        AND ready_at > counted.now AND ready_at < 9000000000000000000)
+                      WHERE ${inShard(queue_id)} AND counted.fifo AND consumer_group_id = counted.consumer_group_id
+                        AND ready_at > counted.now AND ${hasMessages(ready_at)})
               FROM fifo_delivery
-              WHERE ${inShard(queue_id)}
-                AND counted.fifo AND consumer_group_id = counted.consumer_group_id) AS counts
+              WHERE ${inShard(queue_id)} AND counted.fifo AND consumer_group_id = counted.consumer_group_id) AS counts
             GROUP BY counted.queue
             """);
 
@@ -95,8 +98,8 @@ class QueueDepthRepository implements QueueDepths {
 
         static Counted read(ResultSet row, int number) throws SQLException {
             QueueKey key = new QueueKey(
-                    Dialect.valueOf(row.getString(2)), row.getString(3), row.getString(4), row.getString(5));
-            return new Counted(row.getLong(1), key, row.getBoolean(6), row.getInt(7), row.getBoolean(8));
+                    Dialect.valueOf(row.getString("dialect")), row.getString("account"), row.getString("region"), row.getString("name"));
+            return new Counted(row.getLong("queue_id"), key, row.getBoolean("fifo"), row.getInt("consumer_group_id"), row.getBoolean("dead_letters"));
         }
     }
 
@@ -136,30 +139,30 @@ class QueueDepthRepository implements QueueDepths {
                 .param("now", times.service())
                 .param("noisyMessages", MessageCounts.NOISY_MESSAGES)
                 .param("noisyOneIn", MessageCounts.NOISY_ONE_IN)
-                .query((row, n) -> depth(row, Objects.requireNonNull(keys.get(row.getLong(1)))))
+                .query((row, n) -> depth(row, Objects.requireNonNull(keys.get(row.getLong("queue")))))
                 .list();
     }
 
     @Override
     public List<Move> moves() {
         return jdbc.sql(MOVES)
-                .query((row, n) -> new Move(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .query((row, n) -> new Move(row.getLong("queue_id"), row.getLong("moved"), row.getLong("to_move")))
                 .list();
     }
 
     private static Depth depth(ResultSet row, QueueKey key) throws SQLException {
-        Long byOwnClock = row.getObject(8, Long.class);
-        Long oldestId = row.getObject(6, Long.class);
+        Long byOwnClock = row.getObject("oldest_by_own_clock", Long.class);
+        Long oldestId = row.getObject("oldest_id", Long.class);
         long oldestSentAt = byOwnClock != null ? byOwnClock : oldestId == null ? -1 : UniqueIds.millisOf(oldestId);
         return new Depth(
-                row.getLong(1),
+                row.getLong("queue"),
                 key,
-                row.getLong(2),
-                row.getLong(3),
-                row.getLong(4),
-                row.getLong(5),
-                row.getLong(7),
-                row.getLong(9),
+                row.getLong("visible"),
+                row.getLong("in_flight"),
+                row.getLong("delayed"),
+                row.getLong("dead_letters"),
+                row.getLong("blocked_groups"),
+                row.getLong("noisy_groups"),
                 oldestSentAt);
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
@@ -17,10 +18,6 @@ record Chosen(DeliveryKey key, ClaimRequest request, long now) {
 
     /** Unless the buckets have a meaning, received messages move to one of their own. */
     int nextBucket() {
-        if (request.queue().settings().bucketing() != Bucketing.NONE) {
-            return key.bucket();
-        }
-        boolean grouped = key.bucket() == Channel.GROUPED_BUCKET || key.bucket() == Channel.GROUPED_RECEIVED_BUCKET;
-        return grouped ? Channel.GROUPED_RECEIVED_BUCKET : Channel.RECEIVED_BUCKET;
+        return Buckets.afterReceive(request.queue().settings().bucketing(), key.bucket());
     }
 }

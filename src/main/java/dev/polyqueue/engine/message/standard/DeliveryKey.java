@@ -21,7 +21,7 @@ public record DeliveryKey(long queueId, int consumerGroupId, int bucket, long vi
 
     /** Reads columns that are in the order of the components, without the receive count. */
     public static DeliveryKey read(ResultSet row, int number) throws SQLException {
-        return new DeliveryKey(row.getLong(1), row.getInt(2), row.getInt(3), row.getLong(4), row.getLong(5), ANY_COUNT);
+        return new DeliveryKey(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id"), ANY_COUNT);
     }
 
     DeliveryId deliveryId() {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
@@ -45,12 +46,18 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class DeliveryRepository {
 
-    private static final String INSERT = """
-            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, message_group_hash, attributes, body)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]), unnest(:id::int8[]),
-                    unnest(:sentAt::int8[]), unnest(:channel::text[]), unnest(array_replace(:messageGroupHash::int8[], 0, NULL)),
+    /**
+     * Inserts deliveries, one for each element of the arrays. An array of {@code long} cannot hold null, so a special
+     * hash stands for "no message group".
+     */
+    private static final String INSERT = MessageSql.expand("""
+            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel,
+                                  message_group_hash, attributes, body)
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
+                    unnest(:id::int8[]), unnest(:sentAt::int8[]), unnest(:channel::text[]),
+                    unnest(array_replace(:messageGroupHash::int8[], ${noMessageGroup}, NULL)),
                     unnest(:attributes::bytea[]), unnest(:body::bytea[]))
-            """;
+            """, Map.of("noMessageGroup", NewDelivery.NO_MESSAGE_GROUP));
 
     private static final String INSERT_PAYLOADS = """
             INSERT INTO payload (queue_id, id, attributes, body)
@@ -59,30 +66,59 @@ public class DeliveryRepository {
 
     private static final String RECORD_MOVED = """
             INSERT INTO moved_delivery (queue_id, consumer_group_id, bucket, visible_at, id)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]), unnest(:id::int8[]))
-            ON CONFLICT (consumer_group_id, id, queue_id) DO UPDATE SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at
+            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
+                    unnest(:id::int8[]))
+            ON CONFLICT (consumer_group_id, id, queue_id) DO UPDATE
+              SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at
             """;
 
-    // For each search, reads its buckets in the given order until it has enough rows. It starts at the watermark, or
-    // at the first released delivery. PostgreSQL knows the size of a body without reading it. If the consumer group
-    // is not active, it was purged or removed, perhaps by another server. Messages that are too large for this
-    // server are skipped.
-    private static final String LOCK_VISIBLE = CitusSql.expand("""
+    /** A fragment of {@link #LOCK_VISIBLE}: the size of a message that several consumer groups share. */
+    private static final String PAYLOAD_BYTES = """
+            (SELECT ${bytesOf(payload)} FROM payload
+             WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id AND id = delivery.id)""";
+
+    /**
+     * The first half of a claim: locks the next visible deliveries. For one bucket of one queue, it comes down to this:
+     *
+     * <pre>{@code
+     * SELECT ... FROM delivery
+     * WHERE consumer_group_id = ? AND bucket = ? AND visible_at <= now
+     * ORDER BY visible_at, id LIMIT wanted FOR UPDATE SKIP LOCKED
+     * }</pre>
+     *
+     * <p>Two servers cannot both get a message. While this transaction holds the row lock, other claims skip the row.
+     * Before the lock is released, {@link #CLAIM} has moved {@code visible_at} into the future, so they no longer
+     * select it.
+     *
+     * <p>The rest of the statement adds these things:
+     *
+     * <ul>
+     *   <li>It serves all claims of a batch. Each claim is a row of {@code search}, built from the eight arrays.
+     *   <li>A claim reads its buckets one after another, until it has enough rows. The buckets of all claims are in the
+     *       array {@code :bucket}; a claim owns the {@code scans} elements that end at {@code last_scan}.
+     *   <li>Each bucket is read from its watermark ({@code :startVisibleAt}, {@code :startId}), to skip the index
+     *       entries of deleted rows. A message that an OCI consumer releases returns to its old position, so such
+     *       queues start at the first released message if that is earlier. {@code + 0} selects the index
+     *       {@code delivery_released}.
+     *   <li>It returns the size of each message but not its content, so that the claim can keep to the memory budget.
+     *       Messages that are too large for this server are skipped.
+     *   <li>It finds nothing in a consumer group that is no longer active, because it was purged or deleted.
+     * </ul>
+     */
+    private static final String LOCK_VISIBLE = MessageSql.expand("""
             SELECT found.*, search.number
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :channel::text[], :releases::bool[], :now::int8[], :wanted::int4[],
-                        :lastScan::int4[], :scans::int4[])
-                 WITH ORDINALITY AS search(queue_id, consumer_group_id, channel, releases, now, wanted, last_scan, scans, number)
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :channel::text[], :releases::bool[], :now::int8[],
+                        :wanted::int4[], :lastScan::int4[], :scans::int4[]) WITH ORDINALITY
+                 AS search(queue_id, consumer_group_id, channel, releases, now, wanted, last_scan, scans, number)
             CROSS JOIN LATERAL (
               SELECT visible.*
               FROM generate_series(search.last_scan - search.scans + 1, search.last_scan) AS scan
               CROSS JOIN LATERAL (
                 SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
-                       coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
-                                (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0) FROM payload
-                                 WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id AND id = delivery.id)) AS bytes,
-                       message_group_hash
+                       coalesce(${bytesOf(delivery)}, ${payloadBytes}) AS bytes, message_group_hash
                 FROM delivery
-                WHERE ${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id AND bucket = (:bucket::int4[])[scan]
+                WHERE ${inPartition(queue_id)} AND consumer_group_id = search.consumer_group_id
+                  AND bucket = (:bucket::int4[])[scan]
                   AND (visible_at, id) >= (
                     least((:startVisibleAt::int8[])[scan], CASE WHEN search.releases THEN (
                       SELECT min(visible_at) FROM delivery
@@ -90,46 +126,51 @@ public class DeliveryRepository {
                         AND bucket = (:bucket::int4[])[scan] AND receive_count > 0 AND visible_at <= sent_at) END),
                     (:startId::int8[])[scan])
                   AND visible_at <= search.now AND (search.channel IS NULL OR channel = search.channel)
-                  AND coalesce(octet_length(body) + coalesce(octet_length(attributes), 0),
-                               (SELECT octet_length(payload.body) + coalesce(octet_length(payload.attributes), 0) FROM payload
-                                WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id AND id = delivery.id), 0)
-                      <= :maxMessageBytes
+                  AND coalesce(${bytesOf(delivery)}, ${payloadBytes}, 0) <= :maxMessageBytes
                 ORDER BY visible_at, id LIMIT search.wanted FOR UPDATE SKIP LOCKED) AS visible
               WHERE EXISTS (
                 SELECT 1 FROM active_consumer_group
-                WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id AND consumer_group_id = search.consumer_group_id)
+                WHERE ${inPartition(queue_id)} AND queue_id = search.queue_id
+                  AND consumer_group_id = search.consumer_group_id)
               LIMIT search.wanted) AS found
-            """);
+            """, Map.of("payloadBytes", PAYLOAD_BYTES));
 
-    private static final String CLAIM = CitusSql.expand("""
+    /**
+     * The second half of a claim: hides locked deliveries until their visibility timeout ends, raises their receive
+     * count, and returns them. A delivery without a body shares its content with other consumer groups, and gets it
+     * from {@code payload}.
+     */
+    private static final String CLAIM = MessageSql.expand("""
             WITH claimed AS (
               UPDATE delivery
               SET bucket = key.next_bucket, visible_at = key.hidden_until, receive_count = receive_count + 1,
                   first_received_at = coalesce(first_received_at, key.now)
-              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :nextBucket::int4[],
-                          :hiddenUntil::int8[], :now::int8[])
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
+                          :id::int8[], :nextBucket::int4[], :hiddenUntil::int8[], :now::int8[])
                    AS key(queue_id, consumer_group_id, bucket, visible_at, id, next_bucket, hidden_until, now)
-              WHERE ${inPartition(delivery.queue_id)} AND delivery.queue_id = key.queue_id
-                AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
-                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+              WHERE ${deliveryIsAt(key)}
               RETURNING delivery.*)
             SELECT bucket, visible_at, id, receive_count, first_received_at, sent_at, source, channel,
-                   coalesce(claimed.attributes, shared.attributes), coalesce(claimed.body, shared.body), queue_id, consumer_group_id
+                   coalesce(claimed.attributes, shared.attributes) AS attributes,
+                   coalesce(claimed.body, shared.body) AS body, queue_id, consumer_group_id
             FROM claimed LEFT JOIN LATERAL (
               SELECT attributes, body FROM payload
-              WHERE claimed.body IS NULL AND ${inPartition(queue_id)} AND queue_id = claimed.queue_id AND id = claimed.id
+              WHERE claimed.body IS NULL AND ${inPartition(queue_id)} AND queue_id = claimed.queue_id
+                AND id = claimed.id
               LIMIT 1) AS shared ON true
             """);
 
-    private static final String DELETE = CitusSql.expand("""
+    /**
+     * Deletes the deliveries at the given positions, together with their entries in {@code moved_delivery}. A delivery
+     * must have the given receive count, unless that is negative ({@link DeliveryKey#ANY_COUNT}).
+     */
+    private static final String DELETE = MessageSql.expand("""
             WITH deleted AS (
               DELETE FROM delivery
-              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[])
+              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
+                           :id::int8[], :receives::int4[])
                     AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives)
-              WHERE ${inPartition(delivery.queue_id)} AND delivery.queue_id = key.queue_id
-                AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
-                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
-                AND (key.receives < 0 OR delivery.receive_count = key.receives)
+              WHERE ${deliveryIsAt(key)} AND (key.receives < 0 OR delivery.receive_count = key.receives)
               RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.id),
             forgotten AS (
               DELETE FROM moved_delivery USING deleted
@@ -138,67 +179,83 @@ public class DeliveryRepository {
             SELECT queue_id, consumer_group_id, id FROM deleted
             """);
 
-    private static final String HIDE = CitusSql.expand("""
+    /** Changes the visibility of the deliveries that {@link #DELETE} would find, and returns their new positions. */
+    private static final String HIDE = MessageSql.expand("""
             UPDATE delivery SET visible_at = key.hidden_until
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[], :receives::int4[],
-                        :hiddenUntil::int8[]) AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until)
-            WHERE ${inPartition(delivery.queue_id)} AND delivery.queue_id = key.queue_id
-              AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
-              AND delivery.visible_at = key.visible_at AND delivery.id = key.id
-              AND (key.receives < 0 OR delivery.receive_count = key.receives)
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
+                        :id::int8[], :receives::int4[], :hiddenUntil::int8[])
+                 AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until)
+            WHERE ${deliveryIsAt(key)} AND (key.receives < 0 OR delivery.receive_count = key.receives)
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """);
 
-    private static final String FIND_MOVED = CitusSql.expand("""
+    private static final String FIND_MOVED = MessageSql.expand("""
             SELECT moved.queue_id, moved.consumer_group_id, moved.bucket, moved.visible_at, moved.id
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :id::int8[]) AS wanted(queue_id, consumer_group_id, id)
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :id::int8[])
+                 AS wanted(queue_id, consumer_group_id, id)
             JOIN moved_delivery AS moved USING (queue_id, consumer_group_id, id)
             WHERE ${inPartition(moved.queue_id)}
             """);
 
-    private static final String TRY_LOCK_TARGET = CitusSql.expand("""
+    /**
+     * Locks a consumer group against a purge, without waiting. {@code SKIP LOCKED} alone cannot tell a locked row from
+     * a missing one, so the row is also looked up without a lock.
+     */
+    private static final String TRY_LOCK_TARGET = MessageSql.expand("""
             ${holdShard}
-            SELECT EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                           FOR KEY SHARE SKIP LOCKED),
-                   EXISTS (SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+            SELECT EXISTS (SELECT 1 FROM active_consumer_group
+                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                           FOR KEY SHARE SKIP LOCKED) AS locked,
+                   EXISTS (SELECT 1 FROM active_consumer_group
+                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId) AS present
             """);
 
-    private static final String DEAD_LETTER = CitusSql.expand("""
+    /**
+     * Moves locked deliveries to a dead-letter target, without passing their content through the server. They keep
+     * their receive count. {@code previous_receives} records it too, so that the target's own limit counts from zero.
+     */
+    private static final String DEAD_LETTER = MessageSql.expand("""
             WITH removed AS (
               DELETE FROM delivery
-              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                    AS key(queue_id, consumer_group_id, bucket, visible_at, id)
-              WHERE ${inPartition(delivery.queue_id)} AND delivery.queue_id = key.queue_id
-                AND delivery.consumer_group_id = key.consumer_group_id AND delivery.bucket = key.bucket
-                AND delivery.visible_at = key.visible_at AND delivery.id = key.id
+              USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
+                           :id::int8[]) AS key(queue_id, consumer_group_id, bucket, visible_at, id)
+              WHERE ${deliveryIsAt(key)}
               RETURNING delivery.*)
-            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count, previous_receives,
-                                  first_received_at, source, channel, message_group_hash, attributes, body)
-            SELECT :targetQueueId, :targetConsumerGroupId, removed.bucket, :now, removed.id, removed.sent_at, removed.receive_count,
-                   removed.receive_count, removed.first_received_at, :source, removed.channel, removed.message_group_hash,
-                   removed.attributes, removed.body
+            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count,
+                                  previous_receives, first_received_at, source, channel, message_group_hash,
+                                  attributes, body)
+            SELECT :targetQueueId, :targetConsumerGroupId, removed.bucket, :now, removed.id, removed.sent_at,
+                   removed.receive_count, removed.receive_count, removed.first_received_at, :source, removed.channel,
+                   removed.message_group_hash, removed.attributes, removed.body
             FROM removed
             """);
 
-    // Locks the row of the dead-letter group, because messages moved there during a purge would be lost.
-    private static final String MOVE_EXHAUSTED = CitusSql.expand("""
+    /**
+     * Moves visible deliveries that have reached the maximum receive count to the dead-letter group of the same queue.
+     * {@code DELETE} has neither {@code LIMIT} nor {@code SKIP LOCKED}, so a subquery locks the rows and passes on
+     * their addresses ({@code ctid}). The dead-letter group is locked too, because messages that arrived during a purge
+     * would be lost.
+     */
+    private static final String MOVE_EXHAUSTED = MessageSql.expand("""
             WITH removed AS (
               DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
                 SELECT ctid FROM delivery
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND visible_at <= :now AND receive_count >= :maxReceiveCount
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND visible_at <= :now
+                  AND receive_count >= :maxReceiveCount
                   AND EXISTS (SELECT 1 FROM active_consumer_group
                               WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE)
                 LIMIT :limit FOR UPDATE SKIP LOCKED))
               RETURNING delivery.*)
-            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count, first_received_at,
-                                  channel, attributes, body)
-            SELECT queue_id, :targetConsumerGroupId, bucket, visible_at, id, sent_at, receive_count, first_received_at,
-                   channel, attributes, body
+            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count,
+                                  first_received_at, channel, attributes, body)
+            SELECT queue_id, :targetConsumerGroupId, bucket, visible_at, id, sent_at, receive_count,
+                   first_received_at, channel, attributes, body
             FROM removed
             RETURNING id
             """);
 
-    private static final String PURGE_CHANNEL = CitusSql.expand("""
+    /** Deletes each given channel from each given consumer group. Channels can share a bucket, so names count too. */
+    private static final String PURGE_CHANNEL = MessageSql.expand("""
             DELETE FROM delivery
             USING unnest(:consumerGroupId::int4[]) AS consumer_group(consumer_group_id),
                   unnest(:bucket::int4[], :channel::text[]) AS channel(bucket, name)
@@ -206,22 +263,12 @@ public class DeliveryRepository {
               AND delivery.bucket = channel.bucket AND delivery.channel = channel.name
             """);
 
-    // Steps through the index from the first entry of one bucket to that of the next, however many deliveries each has.
-    // Leaves out bucket 0, whose dead entries only a watermark gets past.
-    private static final String VISIBLE_CHANNELS = CitusSql.expand("""
+    /** Lists the channel buckets of each consumer group that have a visible delivery. */
+    private static final String VISIBLE_CHANNELS = MessageSql.expand("""
             SELECT used.bucket, wanted.consumer_group_id
             FROM unnest(:consumerGroupId::int4[], :now::int8[]) AS wanted(consumer_group_id, now)
-            CROSS JOIN (VALUES (-2147483648, -1), (1, 2147483647)) AS buckets(low, high)
-            CROSS JOIN LATERAL (
-              WITH RECURSIVE walk AS (
-                SELECT buckets.low::int8 - 1 AS bucket
-                UNION ALL
-                SELECT next.bucket FROM walk CROSS JOIN LATERAL (
-                  SELECT bucket FROM delivery
-                  WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id
-                    AND bucket > walk.bucket AND bucket <= buckets.high
-                  ORDER BY bucket LIMIT 1) AS next)
-              SELECT bucket FROM walk WHERE bucket >= buckets.low) AS used
+            CROSS JOIN LATERAL
+              ${channelBuckets(${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id)} AS used
             CROSS JOIN LATERAL (
               SELECT 1 FROM delivery
               WHERE ${inPartition(queue_id)} AND consumer_group_id = wanted.consumer_group_id AND bucket = used.bucket
@@ -245,11 +292,11 @@ public class DeliveryRepository {
             DeliveryKey key = new DeliveryKey(
                     request.queue().id(),
                     request.consumerGroup().id(),
-                    row.getInt(1),
-                    row.getLong(2),
-                    row.getLong(3),
+                    row.getInt("bucket"),
+                    row.getLong("visible_at"),
+                    row.getLong("id"),
                     DeliveryKey.ANY_COUNT);
-            return new Locked(key, row.getLong(4), row.getInt(5), row.getLong(6), row.getLong(7));
+            return new Locked(key, row.getLong("sent_at"), row.getInt("receives"), row.getLong("bytes"), row.getLong("message_group_hash"));
         }
 
         boolean hasMessageGroup() {
@@ -347,7 +394,7 @@ public class DeliveryRepository {
                     .param("startVisibleAt", longs(scans, Scan::startVisibleAt))
                     .param("startId", longs(scans, Scan::startId))
                     .query(row -> {
-                        Search search = searches.get(row.getInt(8) - 1);
+                        Search search = searches.get(row.getInt("number") - 1);
                         Objects.requireNonNull(locked.get(search)).add(Locked.read(search.request(), row));
                     });
         }
@@ -367,8 +414,8 @@ public class DeliveryRepository {
                     .query(result -> {
                         DeliveryRow row = DeliveryRow.read(result, 0);
                         DeliveryKey key = new DeliveryKey(
-                                result.getLong(11),
-                                result.getInt(12),
+                                result.getLong("queue_id"),
+                                result.getInt("consumer_group_id"),
                                 row.bucket(),
                                 row.visibleAt(),
                                 row.id(),
@@ -396,7 +443,7 @@ public class DeliveryRepository {
         for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
             deleted.addAll(withKeys(DELETE, part)
                     .param("receives", ints(part.rows(), DeliveryKey::receiveCount))
-                    .query((row, n) -> new DeliveryId(row.getLong(1), row.getInt(2), row.getLong(3)))
+                    .query((row, n) -> new DeliveryId(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getLong("id")))
                     .list());
         }
         return deleted;
@@ -457,23 +504,19 @@ public class DeliveryRepository {
      */
     public List<Long> moveExhausted(
             Queue queue, int consumerGroupId, int deadLetterGroupId, int maxReceiveCount, long now, int limit) {
-        return jdbc.sql(MOVE_EXHAUSTED)
-                .param("queueId", queue.id())
-                .param("anyQueue", false)
+        return QueuePartition.of(queue.id(), List.of()).sql(jdbc, MOVE_EXHAUSTED)
                 .param("targetConsumerGroupId", deadLetterGroupId)
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
                 .param("maxReceiveCount", maxReceiveCount)
                 .param("limit", limit)
-                .query((row, n) -> row.getLong(1))
+                .query((row, n) -> row.getLong("id"))
                 .list();
     }
 
     /** Deletes the deliveries of the given channels from the given consumer groups; returns how many. */
     public int purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return jdbc.sql(PURGE_CHANNEL)
-                .param("queueId", queue.id())
-                .param("anyQueue", false)
+        return QueuePartition.of(queue.id(), List.of()).sql(jdbc, PURGE_CHANNEL)
                 .param("consumerGroupId", ints(consumerGroups, ConsumerGroup::id))
                 .param("bucket", ints(channels, Channel::bucket))
                 .param("channel", texts(channels, Channel::name))
@@ -495,8 +538,8 @@ public class DeliveryRepository {
                                     part.rows(),
                                     request -> times.of(request.queue().account())))
                     .query(row -> {
-                        buckets.computeIfAbsent(row.getInt(2), id -> new HashSet<>())
-                                .add(row.getInt(1));
+                        buckets.computeIfAbsent(row.getInt("consumer_group_id"), id -> new HashSet<>())
+                                .add(row.getInt("bucket"));
                     });
         }
         return buckets;

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.PackedAttributes;
@@ -30,16 +31,16 @@ public record DeliveryRow(
     /** Reads columns that are in the order of the components. */
     public static DeliveryRow read(ResultSet row, int number) throws SQLException {
         return new DeliveryRow(
-                row.getInt(1),
-                row.getLong(2),
-                row.getLong(3),
-                row.getInt(4),
-                row.getLong(5),
-                row.getLong(6),
-                row.getString(7),
-                row.getString(8),
-                row.getBytes(9),
-                Objects.requireNonNullElse(row.getBytes(10), new byte[0]));
+                row.getInt("bucket"),
+                row.getLong("visible_at"),
+                row.getLong("id"),
+                row.getInt("receive_count"),
+                row.getLong("first_received_at"),
+                row.getLong("sent_at"),
+                row.getString("source"),
+                row.getString("channel"),
+                row.getBytes("attributes"),
+                Objects.requireNonNullElse(row.getBytes("body"), new byte[0]));
     }
 
     public Message message() {
@@ -48,7 +49,7 @@ public record DeliveryRow(
                 body,
                 PackedAttributes.unpack(attributes),
                 sentAt,
-                channel == null ? Math.max(bucket, 0) : 0,
+                Buckets.priority(bucket, channel),
                 channel == null ? null : new Channel(channel, bucket),
                 null,
                 0,

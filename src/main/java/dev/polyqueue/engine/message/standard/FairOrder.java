@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
 import java.util.ArrayList;
@@ -115,6 +116,6 @@ final class FairOrder {
     }
 
     private static boolean isNew(Locked row) {
-        return row.key().bucket() == Channel.NO_BUCKET || row.key().bucket() == Channel.GROUPED_BUCKET;
+        return Buckets.isNeverReceived(row.key().bucket());
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.MessageSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
@@ -21,48 +22,78 @@ class FairQueueRepository {
     /** How many deliveries of a minute are compared by age, beyond those that are wanted. Other nodes may have locked some. */
     private static final int SPARE_CANDIDATES = 256;
 
-    private static final String COUNT_IN_FLIGHT = """
-            SELECT coalesce(message_group_hash, 0), count(*), sum(count(*)) OVER () FROM delivery
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket IN (-3, -1) AND visible_at > :now AND sent_at > :sentAfter
-            GROUP BY message_group_hash ORDER BY count(*) DESC LIMIT 128
-            """;
+    /** Only the message groups with the most messages in flight are counted one by one. */
+    private static final int MAX_COUNTED_GROUPS = 128;
 
-    // Steps through the minutes in which deliveries became visible until it has enough. In each, it reads only the
-    // wanted ranges of the index. Messages with a group are in queues with one consumer group, and so never in payload.
-    private static final String LOCK_VISIBLE = """
+    /** The index {@code delivery_message_group} has this number in its definition, and statements must use the same. */
+    private static final int MINUTE_MILLIS = 60_000;
+
+    /**
+     * Counts the messages in flight of the largest message groups. Each row also has the total of the whole queue,
+     * because the window function runs before the limit.
+     */
+    private static final String COUNT_IN_FLIGHT = MessageSql.expand("""
+            SELECT coalesce(message_group_hash, ${noMessageGroup}) AS message_group_hash, count(*) AS in_flight,
+                   sum(count(*)) OVER () AS total
+            FROM delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              AND bucket IN (${groupedReceivedBucket}, ${receivedBucket}) AND visible_at > :now AND sent_at > :sentAfter
+            GROUP BY delivery.message_group_hash ORDER BY count(*) DESC LIMIT ${maxCountedGroups}
+            """, Map.of("noMessageGroup", NewDelivery.NO_MESSAGE_GROUP, "maxCountedGroups", MAX_COUNTED_GROUPS));
+
+    /**
+     * Locks the oldest visible deliveries of some message groups, which may lie behind a million messages of a noisy
+     * group. The groups are given as ranges of hashes. For each bucket, the statement works in three stages until it
+     * has enough rows:
+     *
+     * <ol>
+     *   <li>{@code used} steps through the minutes in which deliveries became visible, the oldest first.
+     *   <li>{@code next} reads the candidates of that minute from the index {@code delivery_message_group}, and sorts
+     *       them by age. That index is ordered by minute and then by hash, so the other groups' messages are never
+     *       read. {@code + 0} selects the index.
+     *   <li>{@code visible} locks each candidate by its primary key, unless another claim holds it.
+     * </ol>
+     *
+     * <p>{@code first_visible_at} becomes the next watermark. If the limit on candidates may have cut off an older
+     * message, it is the start of the minute. Only SQS queues have such groups, and they never use {@code payload}.
+     */
+    private static final String LOCK_VISIBLE = MessageSql.expand("""
             SELECT visible.*, next.first_visible_at
             FROM unnest(:bucket::int4[], :startVisibleAt::int8[]) AS start(bucket, visible_at)
             CROSS JOIN LATERAL (
               WITH RECURSIVE walk AS (
-                (SELECT visible_at / 60000 AS minute FROM delivery
+                (SELECT visible_at / ${minute} AS minute FROM delivery
                  WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
                    AND visible_at BETWEEN start.visible_at AND :now ORDER BY visible_at LIMIT 1)
                 UNION ALL
-                SELECT following.visible_at / 60000 FROM walk CROSS JOIN LATERAL (
+                SELECT following.visible_at / ${minute} FROM walk CROSS JOIN LATERAL (
                   SELECT visible_at FROM delivery
                   WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
-                    AND visible_at BETWEEN (walk.minute + 1) * 60000 AND :now ORDER BY visible_at LIMIT 1) AS following)
+                    AND visible_at BETWEEN (walk.minute + 1) * ${minute} AND :now
+                  ORDER BY visible_at LIMIT 1) AS following)
               SELECT minute FROM walk) AS used
             CROSS JOIN LATERAL (
               SELECT candidate.*,
-                     CASE WHEN count(*) OVER () < :candidates OR wanted.low = wanted.high AND cardinality(:low::int8[]) = 1
-                          THEN candidate.visible_at ELSE used.minute * 60000 END AS first_visible_at
+                     CASE WHEN count(*) OVER () < :candidates
+                               OR wanted.low = wanted.high AND cardinality(:low::int8[]) = 1
+                          THEN candidate.visible_at ELSE used.minute * ${minute} END AS first_visible_at
               FROM unnest(:low::int8[], :high::int8[]) AS wanted(low, high)
               CROSS JOIN LATERAL (
                 SELECT visible_at, id FROM delivery
-                WHERE queue_id = :queueId AND consumer_group_id + 0 = :consumerGroupId AND bucket = start.bucket AND visible_at / 60000 = used.minute
-                  AND message_group_hash BETWEEN wanted.low AND wanted.high AND visible_at BETWEEN start.visible_at AND :now
+                WHERE queue_id = :queueId AND consumer_group_id + 0 = :consumerGroupId AND bucket = start.bucket
+                  AND visible_at / ${minute} = used.minute AND message_group_hash BETWEEN wanted.low AND wanted.high
+                  AND visible_at BETWEEN start.visible_at AND :now
                 ORDER BY message_group_hash, visible_at, id LIMIT :candidates) AS candidate
               ORDER BY candidate.visible_at, candidate.id) AS next
             CROSS JOIN LATERAL (
               SELECT bucket, visible_at, id, sent_at, receive_count - previous_receives AS receives,
-                     octet_length(body) + coalesce(octet_length(attributes), 0) AS bytes, message_group_hash
+                     ${bytesOf(delivery)} AS bytes, message_group_hash
               FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket AND visible_at = next.visible_at AND id = next.id
-                AND octet_length(body) + coalesce(octet_length(attributes), 0) <= :maxMessageBytes
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = start.bucket
+                AND visible_at = next.visible_at AND id = next.id AND ${bytesOf(delivery)} <= :maxMessageBytes
               FOR UPDATE SKIP LOCKED) AS visible
             LIMIT :limit
-            """;
+            """, Map.of("minute", MINUTE_MILLIS));
 
     /** @param firstVisibleAt if it is the first of its bucket, no delivery of the wanted groups became visible earlier */
     record Found(Locked row, long firstVisibleAt) {}
@@ -83,8 +114,8 @@ class FairQueueRepository {
                 .param("now", now)
                 .param("sentAfter", request.queue().expiredUntil(now))
                 .query((row, n) -> {
-                    byGroup.put(row.getLong(1), row.getLong(2));
-                    return row.getLong(3);
+                    byGroup.put(row.getLong("message_group_hash"), row.getLong("in_flight"));
+                    return row.getLong("total");
                 })
                 .list();
         byGroup.remove(NewDelivery.NO_MESSAGE_GROUP);
@@ -115,7 +146,7 @@ class FairQueueRepository {
                 .param("candidates", limit + SPARE_CANDIDATES)
                 .param("maxMessageBytes", maxMessageBytes)
                 .param("limit", limit)
-                .query((row, n) -> new Found(Locked.read(request, row), row.getLong(8)))
+                .query((row, n) -> new Found(Locked.read(request, row), row.getLong("first_visible_at")))
                 .list();
     }
 }

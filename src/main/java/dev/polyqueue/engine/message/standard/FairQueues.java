@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
@@ -17,7 +18,7 @@ import org.springframework.stereotype.Component;
 @Component
 class FairQueues {
 
-    private static final List<Integer> BUCKETS = List.of(Channel.GROUPED_RECEIVED_BUCKET, Channel.GROUPED_BUCKET);
+    private static final List<Integer> BUCKETS = List.of(Buckets.GROUPED_RECEIVED, Buckets.GROUPED);
 
     private final FairQueueRepository repository;
     private final Watermarks watermarks;

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.NewMessage;
 import java.nio.ByteBuffer;
@@ -31,7 +32,7 @@ public record NewDelivery(
     /** From 1 to 2^62. Groups with the same hash would share their turn in a fair queue, and nothing else. */
     static long messageGroupHash(NewMessage message) {
         String group = message.messageGroup();
-        if (group == null || message.bucket() != Channel.GROUPED_BUCKET) {
+        if (group == null || message.bucket() != Buckets.GROUPED) {
             return NO_MESSAGE_GROUP;
         }
         byte[] digest = DigestUtils.md5Digest(group.getBytes(StandardCharsets.UTF_8));

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
@@ -34,12 +35,12 @@ final class StandardClaim {
 
     /** In the order in which they are read. Those of fair queues come first, so that a claim notices if they are in use. */
     private static final List<Integer> PLAIN_BUCKETS = List.of(
-            Channel.GROUPED_RECEIVED_BUCKET, Channel.GROUPED_BUCKET, Channel.RECEIVED_BUCKET, Channel.NO_BUCKET);
+            Buckets.GROUPED_RECEIVED, Buckets.GROUPED, Buckets.RECEIVED, Buckets.DEFAULT);
 
-    private static final List<Integer> UNGROUPED_BUCKETS = List.of(Channel.RECEIVED_BUCKET, Channel.NO_BUCKET);
+    private static final List<Integer> UNGROUPED_BUCKETS = List.of(Buckets.RECEIVED, Buckets.DEFAULT);
 
     private static final List<Integer> PRIORITY_BUCKETS =
-            IntStream.rangeClosed(0, 16).boxed().toList();
+            IntStream.rangeClosed(Buckets.DEFAULT, Buckets.MAX_PRIORITY).boxed().toList();
 
     private final DeliveryRepository deliveries;
     private final FairQueues fairQueues;
@@ -86,7 +87,7 @@ final class StandardClaim {
         open.add(firstBuckets());
         if (takesAnyChannel(request)) {
             channelBuckets.forEach(bucket -> open.add(List.of(bucket)));
-            begin(Channel.NO_BUCKET); // lowers its watermark, even if other buckets satisfy this claim
+            begin(Buckets.DEFAULT); // lowers its watermark, even if other buckets satisfy this claim
         }
     }
 
@@ -98,7 +99,7 @@ final class StandardClaim {
     private List<Integer> firstBuckets() {
         Channel channel = request.channel();
         return switch (bucketing) {
-            case CHANNEL -> List.of(channel == null ? Channel.NO_BUCKET : channel.bucket());
+            case CHANNEL -> List.of(channel == null ? Buckets.DEFAULT : channel.bucket());
             case PRIORITY -> PRIORITY_BUCKETS;
             case NONE -> PLAIN_BUCKETS;
         };
@@ -131,7 +132,7 @@ final class StandardClaim {
      */
     private Scan begin(int bucket) {
         Channel channel = request.channel();
-        if (request.consumerGroup().isDeadLetterGroup() || takesAnyChannel(request) && bucket != Channel.NO_BUCKET) {
+        if (request.consumerGroup().isDeadLetterGroup() || takesAnyChannel(request) && bucket != Buckets.DEFAULT) {
             return watermarks.fromBeginning(bucket);
         }
         return watermarks.begin(request, bucket, channel == null ? List.of() : List.of(channel));

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
+import dev.polyqueue.engine.message.Buckets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Channel;
@@ -119,7 +120,7 @@ class FairOrderTest {
     }
 
     private void send(long group, int messages) {
-        int bucket = group == NONE ? Channel.NO_BUCKET : Channel.GROUPED_BUCKET;
+        int bucket = group == NONE ? Buckets.DEFAULT : Buckets.GROUPED;
         for (int i = 0; i < messages; i++) {
             visible.add(new Locked(new DeliveryKey(1, 1, bucket, 0, visible.size(), 0), 0, 0, 0, group));
         }
