@@ -1,13 +1,14 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.FoundMessage;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.message.Browse;
-import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;
@@ -38,11 +39,10 @@ class BrowseIT {
         assertThat(seen(queue, new Browse(false, false, 10, MUCH))).containsExactly("left");
         assertThat(seen(queue, new Browse(true, false, 10, MUCH))).containsExactly("taken", "left");
         assertThat(seen(queue, new Browse(false, true, 10, MUCH))).containsExactly("left", "later");
-        List<Browsed> all = browse(queue, new Browse(true, true, 10, MUCH));
-        assertThat(all).extracting(browsed -> browsed.seen().receiveCount()).containsExactly(1, 0, 0);
+        List<FoundMessage> all = browse(queue, new Browse(true, true, 10, MUCH));
+        assertThat(all).extracting(browsed -> browsed.receiveCount()).containsExactly(1, 0, 0);
         long now = engine.clock.now();
-        assertThat(all).extracting(browsed -> browsed.isVisible(now)).containsExactly(false, true, false);
-        assertThat(all).extracting(browsed -> browsed.isDelayed(now)).containsExactly(false, false, true);
+        assertThat(all).extracting(browsed -> browsed.state(now)).containsExactly(MessageState.IN_FLIGHT, MessageState.VISIBLE, MessageState.DELAYED);
 
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("left");
     }
@@ -86,13 +86,13 @@ class BrowseIT {
         assertThat(seen(fifo, new Browse(true, true, 10, MUCH))).containsExactly("new");
     }
 
-    private static List<Browsed> browse(Queue queue, Browse browse) {
-        return get(engine.messages.browse(queue, queue.primary(), browse));
+    private static List<FoundMessage> browse(Queue queue, Browse browse) {
+        return get(engine.queries.browse(queue, queue.primary(), browse));
     }
 
     private static List<String> seen(Queue queue, Browse browse) {
         return browse(queue, browse).stream()
-                .map(browsed -> new String(browsed.seen().message().body(), StandardCharsets.UTF_8))
+                .map(browsed -> new String(browsed.message().body(), StandardCharsets.UTF_8))
                 .toList();
     }
 }

@@ -103,9 +103,9 @@ class ChannelIT {
         send(B, "b1");
         send(A, "a1");
         send(null, "n1");
-        assertThat(get(engine.messages.channels(queue, queue.primary()))).containsExactly("a", "b");
+        assertThat(get(engine.queries.channels(queue, queue.primary()))).containsExactly("a", "b");
         engine.delete(queue, receive(A, 1).get(0).receipt(), ReceiptRule.LATEST);
-        assertThat(get(engine.messages.channels(queue, queue.primary()))).containsExactly("b");
+        assertThat(get(engine.queries.channels(queue, queue.primary()))).containsExactly("b");
     }
 
     @Test
@@ -116,9 +116,9 @@ class ChannelIT {
         send(B, "b1");
         receive(A, 1);
         assertThat(get(engine.messages.counts(queue, queue.primary(), A))).isEqualTo(new MessageCounts(1, 1, 0));
-        assertThat(get(engine.messages.size(queue, queue.primary(), A))).isEqualTo(4 + 4 + 5 + 6);
+        assertThat(get(engine.queries.size(queue, queue.primary(), A))).isEqualTo(4 + 4 + 5 + 6);
         assertThat(engine.counts(queue)).isEqualTo(new MessageCounts(2, 1, 0));
-        assertThat(get(engine.messages.size(queue, queue.primary(), null))).isEqualTo(4 + 4 + 5 + 6 + 2);
+        assertThat(get(engine.queries.size(queue, queue.primary(), null))).isEqualTo(4 + 4 + 5 + 6 + 2);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.DeliveryStore;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
@@ -8,15 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import dev.polyqueue.engine.message.Browse;
-import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Receivers;
@@ -61,7 +61,7 @@ class ConsumerGroupIT {
     private final TestServer server = TestServer.shared();
     private final EngineFixture engine = new EngineFixture(server);
     private final MessageService messages = new MessageService(
-            server.bean(MessageStore.class),
+            server.bean(MessageStore.class), server.bean(DeliveryStore.class),
             server.bean(Receivers.class),
             List.of(TEAM),
             server.bean(QueueCache.class),
@@ -90,9 +90,9 @@ class ConsumerGroupIT {
         Queue queue = queue(new ConsumerGroupDraft("second", false, ConsumerGroupDefinition.ALL));
         send(queue, "a");
 
-        assertThat(get(messages.browse(queue, queue.primary(), new Browse(false, false, 10, 100))))
-                .extracting(Browsed::seen)
-                .extracting(Peeked::message)
+        assertThat(get(engine.queries.browse(queue, queue.primary(), new Browse(false, false, 10, 100))))
+                
+                .extracting(FoundMessage::message)
                 .satisfiesExactly(message -> {
                     assertThat(message.body()).isEqualTo("a".getBytes(StandardCharsets.UTF_8));
                     assertThat(message.attributes().find("team")).isNotNull();

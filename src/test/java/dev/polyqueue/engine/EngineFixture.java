@@ -1,5 +1,6 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -52,6 +53,7 @@ final class EngineFixture {
 
     final QueueService queues;
     final MessageService messages;
+    final MessageQueryService queries;
     final AccountClock clock;
 
     EngineFixture(TestServer server) {
@@ -61,6 +63,7 @@ final class EngineFixture {
     private EngineFixture(TestServer server, String account) {
         this.queues = server.bean(QueueService.class);
         this.messages = server.bean(MessageService.class);
+        this.queries = server.bean(MessageQueryService.class);
         this.clock = new AccountClock(server.bean(Clocks.class), account);
     }
 

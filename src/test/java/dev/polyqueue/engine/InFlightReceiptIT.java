@@ -1,5 +1,6 @@
 package dev.polyqueue.engine;
 
+import dev.polyqueue.engine.message.search.FoundMessage;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.SentMessage;
@@ -112,12 +112,12 @@ class InFlightReceiptIT {
         engine.clock.advance(Duration.ofSeconds(40));
         engine.send(queue, "b");
 
-        List<Peeked> seen = get(engine.messages.peek(queue, queue.primary(), 10));
-        assertThat(seen).extracting(Peeked::receiveCount).containsExactly(1, 0);
-        assertThat(seen).extracting(Peeked::firstReceivedAt).containsExactly(received, 0L);
+        List<FoundMessage> seen = get(engine.queries.peek(queue, queue.primary(), 10));
+        assertThat(seen).extracting(FoundMessage::receiveCount).containsExactly(1, 0);
+        assertThat(seen).extracting(FoundMessage::firstReceivedAt).containsExactly(received, 0L);
 
         engine.clock.advance(queue.settings().retention().minusSeconds(1));
-        assertThat(get(engine.messages.peek(queue, queue.primary(), 10)))
+        assertThat(get(engine.queries.peek(queue, queue.primary(), 10)))
                 .extracting(peeked -> new String(peeked.message().body(), java.nio.charset.StandardCharsets.UTF_8))
                 .containsExactly("b");
     }

@@ -237,7 +237,7 @@ class StandardQueueIT {
     void peekedMessagesCanStillBeReceived() {
         Queue queue = engine.standard();
         engine.send(queue, "a", "b");
-        assertThat(get(engine.messages.peek(queue, queue.primary(), 1))).hasSize(1);
+        assertThat(get(engine.queries.peek(queue, queue.primary(), 1))).hasSize(1);
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("a", "b");
     }
 

@@ -1,10 +1,10 @@
 package dev.polyqueue.testing;
 
+import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
-import dev.polyqueue.engine.message.Browse;
-import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
@@ -15,7 +15,6 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.RoutedMessage;
@@ -42,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * that a test can decide what happens before, during and after it. All other calls complete at once. Receipts are valid
  * as long as the message exists.
  */
-public final class InMemoryMessageStore implements MessageStore {
+public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
 
     private static final int MAX_CLAIMS = 100;
 
@@ -288,32 +287,12 @@ public final class InMemoryMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup group, int limit) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup group, Browse browse) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup group) {
         throw new UnsupportedOperationException();
     }
 
@@ -330,6 +309,11 @@ public final class InMemoryMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<Integer> moveDueDeadLetters(Queue queue) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<?> probe() {
         throw new UnsupportedOperationException();
     }
 

@@ -42,6 +42,7 @@ final class ConsumerGroupReceivers implements Claim {
     private final @Nullable Channel channel;
     private final Receivers allReceivers;
     private final MessageStore store;
+    private final DeliveryStore deliveryStore;
     private final QueueCache queues;
     private final Clock clock;
     private final Clock realClock;
@@ -82,7 +83,7 @@ final class ConsumerGroupReceivers implements Claim {
             ConsumerGroup consumerGroup,
             @Nullable Channel channel,
             Receivers allReceivers,
-            MessageStore store,
+            MessageStore store, DeliveryStore deliveryStore,
             QueueCache queues,
             Alarms alarms,
             Clocks clocks) {
@@ -93,6 +94,7 @@ final class ConsumerGroupReceivers implements Claim {
         this.channel = channel;
         this.allReceivers = allReceivers;
         this.store = store;
+        this.deliveryStore = deliveryStore;
         this.queues = queues;
         this.clock = clocks.of(queue.account());
         this.realClock = clocks.service();
@@ -235,7 +237,7 @@ final class ConsumerGroupReceivers implements Claim {
     /** Runs a claim that was prepared. While the account is paused, it finds nothing. */
     private void claim() {
         if (!allReceivers.isPaused(account)) {
-            store.claim(this);
+            deliveryStore.claim(this);
             return;
         }
         ClaimRequest request = request();
@@ -583,7 +585,7 @@ final class ConsumerGroupReceivers implements Claim {
                     .toList();
             long since = clock.now();
             Queue from = queue();
-            store.changeVisibility(
+            deliveryStore.changeVisibility(
                             from,
                             back,
                             ReceiptRule.IN_FLIGHT,

@@ -3,7 +3,6 @@ package dev.polyqueue.engine.message;
 import dev.polyqueue.engine.AttemptNotRepeatableException;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueChangedException;
-import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -34,6 +33,7 @@ public class MessageService {
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
     private final MessageStore store;
+    private final DeliveryStore deliveryStore;
     private final Receivers receivers;
     private final Recipients recipients;
     private final QueueCache queues;
@@ -46,7 +46,7 @@ public class MessageService {
      * @param retries repeats calls that must read their queue again, which a thread of the store must not wait for
      */
     public MessageService(
-            MessageStore store,
+            MessageStore store, DeliveryStore deliveryStore,
             Receivers receivers,
             List<AttributeFilter.Language> languages,
             QueueCache queues,
@@ -54,6 +54,7 @@ public class MessageService {
             MessageObserver observer,
             @Qualifier("applicationTaskExecutor") Executor retries) {
         this.store = store;
+        this.deliveryStore = deliveryStore;
         this.receivers = receivers;
         this.recipients = new Recipients(languages);
         this.queues = queues;
@@ -193,7 +194,7 @@ public class MessageService {
                         receipts,
                         receipt -> receipt,
                         rule,
-                        current -> store.delete(
+                        current -> deliveryStore.delete(
                                 queue,
                                 current,
                                 rule,
@@ -215,7 +216,7 @@ public class MessageService {
                         changes,
                         VisibilityChange::receipt,
                         rule,
-                        current -> store.changeVisibility(
+                        current -> deliveryStore.changeVisibility(
                                 queue, current, rule, settled -> observer.visibilityChanged(queue, current, settled)))
                 .whenComplete((settled, failure) -> {
                     long now = clocks.now(queue.account());
@@ -304,42 +305,19 @@ public class MessageService {
         return store.awaitWrites(queue);
     }
 
-    /** Returns the messages that a receive would find first, in the same order, without changing anything. */
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
-        return store.peek(queue, consumerGroup, limit);
-    }
-
-    /** Returns the messages of a queue, on request including hidden ones, without changing anything. */
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
-        return store.browse(queue, consumerGroup, browse);
-    }
-
     public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup consumerGroup) {
-        return store.count(queue, consumerGroup, null);
+        return counts(queue, consumerGroup, null);
     }
 
     /** Counts the messages of a channel, or of the whole group if null. */
     public CompletableFuture<MessageCounts> counts(
             Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return store.count(queue, consumerGroup, channel);
+        return deliveryStore.count(queue, consumerGroup, channel);
     }
 
     /** Counts the messages in flight. Unlike {@link #counts}, the result is never cached, even for a large queue. */
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
-        return store.countInFlight(queue, consumerGroup);
-    }
-
-    /**
-     * The size of a channel, or of the whole group if null: the bytes of message bodies and of the names and values of
-     * user attributes.
-     */
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return store.size(queue, consumerGroup, channel);
-    }
-
-    /** The names of the channels that have messages in the consumer group, in code point order. */
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
-        return store.channels(queue, consumerGroup);
+        return deliveryStore.countInFlight(queue, consumerGroup);
     }
 
     /** Deletes the messages of the given channels from the given groups. */

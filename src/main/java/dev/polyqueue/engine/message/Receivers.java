@@ -39,6 +39,7 @@ public final class Receivers implements QueueListener {
     private record ChannelKey(int consumerGroupId, Channel channel) {}
 
     private final MessageStore store;
+    private final DeliveryStore deliveryStore;
     private final QueueCache queues;
     private final Wakeups wakeups;
     private final Alarms alarms;
@@ -56,13 +57,14 @@ public final class Receivers implements QueueListener {
     private volatile boolean draining;
 
     public Receivers(
-            MessageStore store,
+            MessageStore store, DeliveryStore deliveryStore,
             QueueCache queues,
             Wakeups wakeups,
             Alarms alarms,
             Clocks clocks,
             MessageObserver observer) {
         this.store = store;
+        this.deliveryStore = deliveryStore;
         this.wakeups = wakeups;
         this.queues = queues;
         this.alarms = alarms;
@@ -344,7 +346,7 @@ public final class Receivers implements QueueListener {
     }
 
     private ConsumerGroupReceivers create(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return new ConsumerGroupReceivers(queue, consumerGroup, channel, this, store, queues, alarms, clocks);
+        return new ConsumerGroupReceivers(queue, consumerGroup, channel, this, store, deliveryStore, queues, alarms, clocks);
     }
 
     private void forget(ConsumerGroupReceivers receivers) {

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.message.batch.MessageWriter;
+import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.transaction.Batch;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
@@ -127,7 +127,7 @@ class DatabaseConfiguration {
     }
 
     @Bean
-    HealthIndicator dbHealthIndicator(MessageWriter writer, DatabaseStatus status, DatabaseTimeouts timeouts) {
-        return new DatabaseHealth(writer::probe, status, timeouts.request().dividedBy(5));
+    HealthIndicator dbHealthIndicator(MessageStore messages, DatabaseStatus status, DatabaseTimeouts timeouts) {
+        return new DatabaseHealth(messages::probe, status, timeouts.request().dividedBy(5));
     }
 }

@@ -53,9 +53,9 @@ class ConsumerGroupReceiversTest {
     private final QueueLoader queueStore = mock(QueueLoader.class);
     private final QueueCache queues = new QueueCache(queueStore);
     private final Receivers receivers =
-            new Receivers(store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {});
+            new Receivers(store, store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {});
     private final MessageService messages =
-            new MessageService(store, receivers, List.of(), queues, clocks, new MessageObserver() {}, Runnable::run);
+            new MessageService(store, store, receivers, List.of(), queues, clocks, new MessageObserver() {}, Runnable::run);
     private final Queue queue = queue(1, PlainQueue.SETTINGS, consumerGroup(GROUP));
 
     @Nested

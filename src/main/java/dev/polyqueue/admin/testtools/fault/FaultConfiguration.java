@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools.fault;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.engine.message.MessageStore;
+import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,12 +32,12 @@ class FaultConfiguration {
     /** Wraps the engine's message store. */
     @Bean
     @Primary
-    MessageStore faultyMessageStore(
-            @Qualifier("messageStore") MessageStore store,
+    DeliveryStore faultyDeliveryStore(
+            @Qualifier("databaseMessageStore") DeliveryStore store,
             Faults faults,
             Duplicates duplicates,
             Clocks clocks,
             ObjectProvider<Receivers> receivers) {
-        return new FaultyMessageStore(store, faults, duplicates, clocks, receivers::getObject);
+        return new FaultyDeliveryStore(store, faults, duplicates, clocks, receivers::getObject);
     }
 }

@@ -4,7 +4,7 @@ import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
-import dev.polyqueue.engine.message.MessageStore;
+import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.VisibilityChange;
@@ -90,7 +90,7 @@ final class LateMessages {
         }
     }
 
-    private final MessageStore store;
+    private final DeliveryStore store;
     private final Faults faults;
     private final Wakeup wakeup;
     private final List<Late> late = new CopyOnWriteArrayList<>();
@@ -101,7 +101,7 @@ final class LateMessages {
         void wake(int consumerGroupId, Duration delay);
     }
 
-    LateMessages(MessageStore store, Faults faults, Wakeup wakeup) {
+    LateMessages(DeliveryStore store, Faults faults, Wakeup wakeup) {
         this.store = store;
         this.faults = faults;
         this.wakeup = wakeup;
@@ -211,7 +211,7 @@ final class LateMessages {
     private CompletableFuture<List<List<Delivery>>> deliver(Delivery held, Claim claim, ClaimRequest request) {
         VisibilityChange change = new VisibilityChange(held.receipt(), request.visibilityTimeoutMillis());
         return store.changeVisibility(
-                        request.queue(), List.of(change), ReceiptRule.IN_FLIGHT, FaultyMessageStore.UNREPORTED)
+                        request.queue(), List.of(change), ReceiptRule.IN_FLIGHT, FaultyDeliveryStore.UNREPORTED)
                 .thenCompose(settled -> {
                     @Nullable Receipt receipt = settled.get(0).receipt();
                     return receipt == null // visible again or gone: the clock was moved or the queue purged

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns.message;
 
+import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.MnsSettings;
@@ -42,18 +43,20 @@ class MnsMessageService {
 
     private final QueueService queues;
     private final MessageService messages;
+    private final MessageQueryService queries;
     private final Receipts receipts;
     private final RequestReader requests;
     private final boolean batchSendHandles;
 
     MnsMessageService(
             QueueService queues,
-            MessageService messages,
+            MessageService messages, MessageQueryService queries,
             Receipts receipts,
             RequestReader requests,
             MnsSettings settings) {
         this.queues = queues;
         this.messages = messages;
+        this.queries = queries;
         this.receipts = receipts;
         this.requests = requests;
         this.batchSendHandles = settings.batchSendHandles();
@@ -174,7 +177,7 @@ class MnsMessageService {
 
     /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */
     CompletableFuture<List<PeekedMessage>> peek(Queue queue, int limit) {
-        return messages.peek(queue, queue.primary(), limit).thenApply(found -> {
+        return messages.deadLetterExhausted(queue, queue.primary()).thenCompose(moved -> queries.peek(queue, queue.primary(), limit)).thenApply(found -> {
             if (found.isEmpty()) {
                 throw MnsErrors.noMessage();
             }

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.mns.message;
 
+import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.api.mns.Digest;
 import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.xml.XmlRoot;
 import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.engine.message.Peeked;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ record PeekedMessage(
         @Nullable SystemProperties systemProperties,
         @Nullable UserProperties userProperties) {
 
-    static PeekedMessage of(Peeked peeked) {
+    static PeekedMessage of(FoundMessage peeked) {
         Message message = peeked.message();
         return new PeekedMessage(
                 Ids.ofMessage(message.id()),

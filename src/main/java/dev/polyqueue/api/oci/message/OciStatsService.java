@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.message;
 
+import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
@@ -26,10 +27,12 @@ class OciStatsService {
 
     private final OciQueueDirectory directory;
     private final MessageService messages;
+    private final MessageQueryService queries;
 
-    OciStatsService(OciQueueDirectory directory, MessageService messages) {
+    OciStatsService(OciQueueDirectory directory, MessageService messages, MessageQueryService queries) {
         this.directory = directory;
         this.messages = messages;
+        this.queries = queries;
     }
 
     CompletableFuture<QueueStats> stats(
@@ -49,7 +52,7 @@ class OciStatsService {
     private CompletableFuture<Stats> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return messages.counts(queue, consumerGroup, channel)
                 .thenCombine(
-                        messages.size(queue, consumerGroup, channel),
+                        queries.size(queue, consumerGroup, channel),
                         (counts, size) -> new Stats(counts.visible() + counts.delayed(), counts.inFlight(), size));
     }
 
@@ -64,7 +67,7 @@ class OciStatsService {
         String after = page == null ? null : lastChannel(page);
         OciConsumerGroup source = directory.openConsumerGroup(queueId, consumerGroupId, caller);
         return messages.deadLetterExhausted(source.engineQueue(), source.engineConsumerGroup())
-                .thenCompose(moved -> messages.channels(source.engineQueue(), source.engineConsumerGroup()))
+                .thenCompose(moved -> queries.channels(source.engineQueue(), source.engineConsumerGroup()))
                 .thenApply(names -> names.stream()
                         .filter(name -> channelFilter == null || channelFilter.equals(name))
                         .dropWhile(name -> after != null && compare(name, after) <= 0)

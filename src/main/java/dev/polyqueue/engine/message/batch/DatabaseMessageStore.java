@@ -1,10 +1,22 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.message.DeliveryStore;
+import org.springframework.beans.factory.annotation.Value;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.MeterRegistry;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.BatchExecutor;
+import dev.polyqueue.engine.message.standard.StandardMessages;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
-import dev.polyqueue.engine.message.Browse;
-import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.DeadLetterTarget;
@@ -13,7 +25,6 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageStore;
-import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.RoutedMessage;
@@ -35,13 +46,27 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Keeps messages in PostgreSQL. Changes go to the {@link MessageWriter}, except those that may read a whole queue. */
-@Component("messageStore")
-class DatabaseMessageStore implements MessageStore {
+/**
+ * Keeps messages in PostgreSQL. Each change becomes a job for the writer, which commits concurrent jobs together. Work
+ * that may read a whole queue gets a transaction of its own, so that it does not hold up the writer.
+ */
+@Component
+class DatabaseMessageStore implements MessageStore, DeliveryStore {
+
+    private static final Logger log = LoggerFactory.getLogger(DatabaseMessageStore.class);
+
+    /** A claim waits a little for responses to be read, before its receivers are throttled. */
+    private static final int MEMORY_ATTEMPTS = 100;
+
+    private static final Executor MEMORY_PAUSE =
+            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
+
+
 
     private static final int MAX_DEAD_LETTERS_PER_STEP = 1_000;
 
-    private final MessageWriter writer;
+    private final BatchExecutor<MessageJob<?>> writer;
+    private final StandardMessages standard;
     private final MessageQueryService queries;
     private final ReceiveAttempts attempts;
     private final DeliveryRepository deliveries;
@@ -53,7 +78,7 @@ class DatabaseMessageStore implements MessageStore {
     private final Clocks clocks;
 
     DatabaseMessageStore(
-            MessageWriter writer,
+            BatchExecutor<MessageJob<?>> writer, StandardMessages standard,
             MessageQueryService queries,
             ReceiveAttempts attempts,
             DeliveryRepository deliveries,
@@ -64,6 +89,7 @@ class DatabaseMessageStore implements MessageStore {
             MemoryBudget memory,
             Clocks clocks) {
         this.writer = writer;
+        this.standard = standard;
         this.queries = queries;
         this.attempts = attempts;
         this.deliveries = deliveries;
@@ -81,7 +107,8 @@ class DatabaseMessageStore implements MessageStore {
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
             WriteListener<List<SentMessage>> listener) {
-        return writer.send(new SendJob(queues, messages, joint, listener));
+        SendJob job = new SendJob(queues, messages, joint, listener);
+        return memory.whileReserved(job.memory(), () -> submit(job));
     }
 
     /** Before a claim on a dead-letter group, or on a dead-letter queue of MNS, moves the messages there that are due. */
@@ -97,14 +124,14 @@ class DatabaseMessageStore implements MessageStore {
         } else if (queue.key().dialect().deadLettersOnTimeout()) {
             claimAfter(dueDeadLetters.moveSomeTo(queue), claim);
         } else {
-            writer.claim(claim);
+            submitClaim(new ClaimJob(claim, observer), MEMORY_ATTEMPTS);
         }
     }
 
     private void claimAfter(CompletableFuture<Integer> move, Claim claim) {
         move.whenComplete((moved, failure) -> {
             if (failure == null) {
-                writer.claim(claim);
+                submitClaim(new ClaimJob(claim, observer), MEMORY_ATTEMPTS);
             } else {
                 claim.failed(
                         EngineException.causeOf(failure) instanceof EngineException known
@@ -114,10 +141,32 @@ class DatabaseMessageStore implements MessageStore {
         });
     }
 
+    /** Submits a claim, and submits it again after a pause if the memory budget had no room for the next message. */
+    private void submitClaim(ClaimJob job, int attemptsLeft) {
+        job.future()
+                .handle((result, failure) -> {
+                    if (failure != null) {
+                        job.abandon((RuntimeException) failure);
+                    } else if (!job.lacksMemory(result)) {
+                        job.deliver(result);
+                    } else if (attemptsLeft > 1) {
+                        MEMORY_PAUSE.execute(() -> submitClaim(job.again(), attemptsLeft - 1));
+                    } else {
+                        job.abandon(new OverloadedException());
+                    }
+                    return true;
+                })
+                .exceptionally(bug -> {
+                    log.error("Cannot answer the receivers of a claim", bug);
+                    return false;
+                });
+        writer.submit(job);
+    }
+
     @Override
     public CompletableFuture<Attempt> repeat(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
-        return writer.submit(new CallbackJob<Attempt>(
+        return submit(new CallbackJob<Attempt>(
                 queue.id(),
                 job -> attempts.repeat(
                         queue.id(),
@@ -131,7 +180,7 @@ class DatabaseMessageStore implements MessageStore {
     @Override
     public CompletableFuture<Boolean> remember(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts) {
-        return writer.submit(new CallbackJob<>(queue.id(), job -> {
+        return submit(new CallbackJob<>(queue.id(), job -> {
             attempts.remember(queue.id(), consumerGroup.id(), attemptId, receipts, clocks.now(queue.account()));
             return true;
         }));
@@ -140,7 +189,7 @@ class DatabaseMessageStore implements MessageStore {
     @Override
     public CompletableFuture<List<Settled>> delete(
             Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener) {
-        return writer.submit(new SettleJob(queue, receipts, null, rule, listener));
+        return submit(new SettleJob(queue, receipts, null, rule, listener));
     }
 
     @Override
@@ -149,7 +198,7 @@ class DatabaseMessageStore implements MessageStore {
         List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
         List<Long> timeouts =
                 changes.stream().map(VisibilityChange::timeoutMillis).toList();
-        return writer.submit(new SettleJob(queue, receipts, timeouts, rule, listener));
+        return submit(new SettleJob(queue, receipts, timeouts, rule, listener));
     }
 
     @Override
@@ -192,17 +241,7 @@ class DatabaseMessageStore implements MessageStore {
 
     @Override
     public CompletableFuture<?> awaitWrites(Queue queue) {
-        return writer.submit(new CallbackJob<>(queue.id(), job -> true));
-    }
-
-    @Override
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
-        return moveDueDeadLetters(queue).thenCompose(moved -> queries.peek(queue, consumerGroup, limit));
-    }
-
-    @Override
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
-        return queries.browse(queue, consumerGroup, browse);
+        return submit(new CallbackJob<>(queue.id(), job -> true));
     }
 
     @Override
@@ -216,17 +255,22 @@ class DatabaseMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return queries.size(queue, consumerGroup, channel);
-    }
-
-    @Override
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
-        return queries.channels(queue, consumerGroup);
-    }
-
-    @Override
     public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
         return queries.nextVisible(windows);
+    }
+
+    @Override
+    public CompletableFuture<?> probe() {
+        return CompletableFuture.allOf(writer.probeKeys().stream()
+                .map(key -> submit(new CallbackJob<>(key, job -> {
+                    standard.probe();
+                    return true;
+                })))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private <T> CompletableFuture<T> submit(MessageJob<T> job) {
+        writer.submit(job);
+        return job.future();
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.batch;
 
+import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receivers;
@@ -35,7 +36,7 @@ class DueDeadLetters {
     private record Routes(long changes, List<DeadLetterRoute> all) {}
 
     private final DeadLetterMover mover;
-    private final MessageWriter writer;
+    private final BatchExecutor<MessageJob<?>> writer;
     private final TransactionExecutor shortTransactions;
     private final Shards shards;
     private final QueueLoader loader;
@@ -49,7 +50,7 @@ class DueDeadLetters {
     /** @param receivers asked when there are some, because they need the store that needs this */
     DueDeadLetters(
             DeadLetterMover mover,
-            MessageWriter writer,
+            BatchExecutor<MessageJob<?>> writer,
             TransactionExecutor shortTransactions,
             Shards shards,
             QueueLoader loader,
@@ -121,7 +122,9 @@ class DueDeadLetters {
     private CompletableFuture<Integer> moveOn(DeadLetterRoute route, int before, boolean untilDone) {
         String account = route.source().account();
         long startedAt = clocks.now(account);
-        return writer.submit(new DeadLetterJob(route, () -> mover.moveSome(route, clocks.now(account)), observer))
+        DeadLetterJob job = new DeadLetterJob(route, () -> mover.moveSome(route, clocks.now(account)), observer);
+        writer.submit(job);
+        return job.future()
                 .thenCompose(moved -> {
                     if (moved.ids().isEmpty()) {
                         return CompletableFuture.completedFuture(before);

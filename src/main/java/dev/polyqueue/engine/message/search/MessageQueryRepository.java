@@ -8,12 +8,9 @@ import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.message.Browse;
-import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
@@ -288,7 +285,7 @@ class MessageQueryRepository {
      *
      * @param sentAfter messages that were sent at this time or earlier have expired
      */
-    List<Peeked> peek(Queue queue, int consumerGroupId, long now, long sentAfter, int limit) {
+    List<FoundMessage> peek(Queue queue, int consumerGroupId, long now, long sentAfter, int limit) {
         StatementSpec peek = queue.isFifo()
                 ? jdbc.sql(PEEK_FIFO).param("perGroup", queue.key().dialect().receivesOnePerMessageGroup() ? 1 : limit)
                 : jdbc.sql(PEEK);
@@ -308,7 +305,7 @@ class MessageQueryRepository {
      *
      * @param sentAfter messages sent at this time or earlier have expired
      */
-    List<Browsed> browse(Queue queue, int consumerGroupId, Browse browse, long now, long sentAfter) {
+    List<FoundMessage> browse(Queue queue, int consumerGroupId, Browse browse, long now, long sentAfter) {
         StatementSpec select = jdbc.sql(queue.isFifo() ? BROWSE_FIFO : BROWSE);
         return select.param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
@@ -319,20 +316,20 @@ class MessageQueryRepository {
                 .param("limit", browse.limit())
                 .param("bytes", browse.bytes())
                 .param("maxMessageBytes", maxMessageBytes)
-                .query((row, n) -> queue.isFifo()
-                        ? new Browsed(fifoMessage(row), row.getLong("visible_at"))
-                        : new Browsed(standardMessage(row), row.getLong("visible_at")))
-                .list();
+                .query((row, n) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))
+.list();
     }
 
-    private static Peeked standardMessage(ResultSet columns) throws SQLException {
+    private static FoundMessage standardMessage(ResultSet columns) throws SQLException {
         DeliveryRow row = DeliveryRow.read(columns, 0);
-        return new Peeked(row.message(), row.receiveCount(), row.firstReceivedAt());
+        MessagePosition position = MessagePosition.standard(row.bucket(), row.visibleAt(), row.id());
+        return new FoundMessage(row.message(), position, row.receiveCount(), row.firstReceivedAt(), row.body().length);
     }
 
-    private static Peeked fifoMessage(ResultSet columns) throws SQLException {
+    private static FoundMessage fifoMessage(ResultSet columns) throws SQLException {
         FifoRow row = FifoRow.read(columns, 0);
-        return new Peeked(row.message(), row.receiveCount(), row.firstReceivedAt());
+        MessagePosition position = new MessagePosition(Buckets.DEFAULT, columns.getLong("visible_at"), row.id(), row.sequence(), row.messageGroup());
+        return new FoundMessage(row.message(), position, row.receiveCount(), row.firstReceivedAt(), row.body().length);
     }
 
     /**

@@ -1,12 +1,11 @@
 package dev.polyqueue.engine.message.search;
 
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.message.Browse;
-import dev.polyqueue.engine.message.Browse.Browsed;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.search.MessageQueryRepository.NextVisible;
 import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow;
@@ -25,7 +24,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/** The queries of {@link MessageStore}, which describes them. Each is a transaction in the background. */
+/**
+ * Reads and counts messages without changing them. Each call runs a transaction in the background and returns
+ * immediately. Dead letters that are due stay where they are; {@link MessageService#deadLetterExhausted} moves them
+ * first.
+ */
 @Service
 public class MessageQueryService {
 
@@ -63,14 +66,19 @@ public class MessageQueryService {
         this.clocks = clocks;
     }
 
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
+    /** Returns the visible messages that a receive would find first, in the same order. */
+    public CompletableFuture<List<FoundMessage>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
         return shortTransactions.submit(() -> {
             long now = clocks.now(queue.account());
             return repository.peek(queue, consumerGroup.id(), now, queue.expiredUntil(now), limit);
         });
     }
 
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
+    /**
+     * Returns messages in the order of sending, from one snapshot of the queue. Fails with an overload if the memory
+     * budget has no room for the largest message.
+     */
+    public CompletableFuture<List<FoundMessage>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
         return longTransactions.submit(() -> {
             long now = clocks.now(queue.account());
             long readable = memory.readable();
@@ -83,23 +91,31 @@ public class MessageQueryService {
         });
     }
 
+    /** The query behind {@link MessageService#counts}, which callers should use instead. */
     public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return counts.count(queue, consumerGroup, channel);
     }
 
+    /** The query behind {@link MessageService#countInFlight}, which callers should use instead. */
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         return counts.countInFlight(queue, consumerGroup);
     }
 
+    /**
+     * Returns the size of a channel, or of the whole consumer group if the channel is null: the bytes of the bodies,
+     * and of the names and values of the user attributes.
+     */
     public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return counts.size(queue, consumerGroup, channel);
     }
 
+    /** Returns the names of the channels that have messages, in code point order. */
     public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
         return shortTransactions.submit(() ->
                 repository.channels(queue.id(), consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account()))));
     }
 
+    /** The query behind {@link MessageStore#nextVisible}. */
     public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
         List<NumberedWindow> numbered = IntStream.range(0, windows.size())
                 .mapToObj(position -> new NumberedWindow(position, windows.get(position)))

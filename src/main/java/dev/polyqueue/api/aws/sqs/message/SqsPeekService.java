@@ -1,9 +1,11 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.MessageQueryService;
+import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
-import dev.polyqueue.engine.message.Browse;
-import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
@@ -28,12 +30,14 @@ class SqsPeekService {
 
     private static final Set<SystemAttribute> ALL = EnumSet.allOf(SystemAttribute.class);
 
-    private final MessageService messages;
+    private static final List<MessageState> STATE_ORDER = List.of(MessageState.VISIBLE, MessageState.IN_FLIGHT, MessageState.DELAYED);
+
+    private final MessageQueryService queries;
     private final SqsQueueFinder finder;
     private final Clocks clocks;
 
-    SqsPeekService(MessageService messages, SqsQueueFinder finder, Clocks clocks) {
-        this.messages = messages;
+    SqsPeekService(MessageQueryService queries, SqsQueueFinder finder, Clocks clocks) {
+        this.queries = queries;
         this.finder = finder;
         this.clocks = clocks;
     }
@@ -42,10 +46,10 @@ class SqsPeekService {
             PeekMessagesRequest request, boolean showInvisible, boolean showDelayed, AwsCaller caller) {
         Queue queue = finder.findExisting(request, caller);
         Browse browse = new Browse(showInvisible, showDelayed, MAX_MESSAGES, MAX_BYTES);
-        return messages.browse(queue, queue.primary(), browse).thenApply(found -> {
+        return queries.browse(queue, queue.primary(), browse).thenApply(found -> {
             long now = clocks.now(queue.account());
             long bytes = found.stream()
-                    .mapToLong(each -> ReceivedMessage.renderedBytes(each.seen().message()))
+                    .mapToLong(each -> ReceivedMessage.renderedBytes(each.message()))
                     .sum();
             caller.ifUndelivered(
                     bytes, () -> {}); // nothing is claimed, but the result counts against the memory budget
@@ -55,19 +59,18 @@ class SqsPeekService {
     }
 
     /** LocalStack's order of a standard queue: visible messages, then those in flight, then delayed ones. */
-    private static List<Browsed> visibleFirst(List<Browsed> found, long now) {
+    private static List<FoundMessage> visibleFirst(List<FoundMessage> found, long now) {
         return found.stream()
-                .sorted(Comparator.comparing((Browsed browsed) -> !browsed.isVisible(now))
-                        .thenComparing(browsed -> browsed.isDelayed(now)))
+                .sorted(Comparator.comparingInt(each -> STATE_ORDER.indexOf(each.state(now))))
                 .toList();
     }
 
     /** The message with all attributes, and also {@code IsVisible} and {@code IsDelayed}. */
-    private static ReceivedMessage shown(Queue queue, Browsed browsed, long now) {
-        Message message = browsed.seen().message();
-        Map<String, String> attributes = SystemAttribute.values(ALL, queue, browsed.seen());
-        attributes.put("IsVisible", Boolean.toString(browsed.isVisible(now)));
-        attributes.put("IsDelayed", Boolean.toString(browsed.isDelayed(now)));
+    private static ReceivedMessage shown(Queue queue, FoundMessage browsed, long now) {
+        Message message = browsed.message();
+        Map<String, String> attributes = SystemAttribute.values(ALL, queue, message, browsed.receiveCount(), browsed.firstReceivedAt());
+        attributes.put("IsVisible", Boolean.toString(browsed.state(now) == MessageState.VISIBLE));
+        attributes.put("IsDelayed", Boolean.toString(browsed.state(now) == MessageState.DELAYED));
         return ReceivedMessage.of(
                 message, NO_HANDLE, attributes, message.attributes().user());
     }

@@ -9,7 +9,6 @@ import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.VisibilityChange;
@@ -88,11 +87,11 @@ class SqsReceiveService {
         AttributeSelection attributes = new AttributeSelection(request.messageAttributeNames());
         return ReceiveMessageResult.of(deliveries, delivery -> {
             Message message = delivery.message();
-            Peeked seen = new Peeked(message, delivery.receiveCount(), delivery.firstReceivedAt());
+            
             return ReceivedMessage.of(
                     message,
                     receipts.write(delivery.receipt()),
-                    SystemAttribute.values(systemAttributes, queue, seen),
+                    SystemAttribute.values(systemAttributes, queue, message, delivery.receiveCount(), delivery.firstReceivedAt()),
                     attributes.of(message.attributes().user()));
         });
     }

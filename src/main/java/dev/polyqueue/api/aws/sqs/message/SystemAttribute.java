@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
-import dev.polyqueue.engine.message.Peeked;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -47,11 +47,13 @@ enum SystemAttribute {
 
     private static final String ALL = "All";
 
+    private record MessageWithReceives(Message message, int receiveCount, long firstReceivedAt) {}
+
     /** Returns the value, or null if the message has none. */
     @FunctionalInterface
     private interface Reader {
         @Nullable
-        String read(Queue queue, Peeked seen);
+        String read(Queue queue, MessageWithReceives seen);
     }
 
     private final String wireName;
@@ -73,10 +75,11 @@ enum SystemAttribute {
         return named;
     }
 
-    static Map<String, String> values(Set<SystemAttribute> wanted, Queue queue, Peeked seen) {
+    static Map<String, String> values(Set<SystemAttribute> wanted, Queue queue, Message message, int receiveCount, long firstReceivedAt) {
         if (wanted.isEmpty()) {
             return Map.of();
         }
+        MessageWithReceives seen = new MessageWithReceives(message, receiveCount, firstReceivedAt);
         Map<String, String> values = new LinkedHashMap<>();
         for (SystemAttribute attribute : wanted) {
             String value = attribute.reader.read(queue, seen);
@@ -87,7 +90,7 @@ enum SystemAttribute {
         return values;
     }
 
-    private static @Nullable String stored(Peeked seen, String name) {
+    private static @Nullable String stored(MessageWithReceives seen, String name) {
         return seen.message().attributes().system().get(name);
     }
 }

@@ -4,16 +4,14 @@ import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
-import dev.polyqueue.engine.message.Browse;
-import dev.polyqueue.engine.message.Browse.Browsed;
+import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MessageCounts;
-import dev.polyqueue.engine.message.MessageStore;
-import dev.polyqueue.engine.message.Peeked;
+import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receivers;
@@ -41,12 +39,12 @@ import org.jspecify.annotations.Nullable;
  * Applies duplicate and reorder faults to standard queues, whose real counterparts may duplicate or reorder messages at
  * any time. Passes everything else on to the wrapped store.
  */
-final class FaultyMessageStore implements MessageStore {
+final class FaultyDeliveryStore implements DeliveryStore {
 
     /** A listener for internal calls, whose results must not be reported as the client's. */
     static final WriteListener<List<Settled>> UNREPORTED = settled -> {};
 
-    private final MessageStore store;
+    private final DeliveryStore store;
     private final Faults faults;
     private final Duplicates duplicates;
     private final LateMessages late;
@@ -54,8 +52,8 @@ final class FaultyMessageStore implements MessageStore {
     private final Supplier<Receivers> receivers;
 
     /** @param receivers resolved lazily, because the receivers depend on this store */
-    FaultyMessageStore(
-            MessageStore store, Faults faults, Duplicates duplicates, Clocks clocks, Supplier<Receivers> receivers) {
+    FaultyDeliveryStore(
+            DeliveryStore store, Faults faults, Duplicates duplicates, Clocks clocks, Supplier<Receivers> receivers) {
         this.store = store;
         this.faults = faults;
         this.duplicates = duplicates;
@@ -148,27 +146,6 @@ final class FaultyMessageStore implements MessageStore {
     }
 
     @Override
-    public CompletableFuture<List<SentMessage>> send(
-            List<Queue> queues,
-            List<RoutedMessage> messages,
-            @Nullable JointWrite<?> joint,
-            WriteListener<List<SentMessage>> listener) {
-        return store.send(queues, messages, joint, listener);
-    }
-
-    @Override
-    public CompletableFuture<Attempt> repeat(
-            Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
-        return store.repeat(queue, consumerGroup, attemptId, timeoutMillis);
-    }
-
-    @Override
-    public CompletableFuture<Boolean> remember(
-            Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts) {
-        return store.remember(queue, consumerGroup, attemptId, receipts);
-    }
-
-    @Override
     public CompletableFuture<List<Settled>> changeVisibility(
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener) {
         if (duplicates.isEmpty()) {
@@ -196,21 +173,6 @@ final class FaultyMessageStore implements MessageStore {
         });
     }
 
-    @Override
-    public CompletableFuture<?> awaitWrites(Queue queue) {
-        return store.awaitWrites(queue);
-    }
-
-    @Override
-    public CompletableFuture<List<Peeked>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
-        return store.peek(queue, consumerGroup, limit);
-    }
-
-    @Override
-    public CompletableFuture<List<Browsed>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
-        return store.browse(queue, consumerGroup, browse);
-    }
-
     /**
      * Counts the messages that consumers hold and may still delete, including duplicates but not messages that a fault
      * holds back. A reset waits for this count to reach zero.
@@ -223,36 +185,5 @@ final class FaultyMessageStore implements MessageStore {
                         .thenApply(
                                 counts -> counts.inFlight() + duplicates.countDeletedByDuplicate(consumerGroup.id()));
         return claimed.thenApply(all -> Math.max(0, all - late.count(consumerGroup.id(), clocks.now(queue.account()))));
-    }
-
-    @Override
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return store.size(queue, consumerGroup, channel);
-    }
-
-    @Override
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
-        return store.channels(queue, consumerGroup);
-    }
-
-    @Override
-    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return store.purge(queue, consumerGroups, channels);
-    }
-
-    @Override
-    public CompletableFuture<Integer> deadLetter(
-            Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
-        return store.deadLetter(queue, consumerGroup, deadLetterGroup, maxReceiveCount);
-    }
-
-    @Override
-    public CompletableFuture<Integer> moveDueDeadLetters(Queue queue) {
-        return store.moveDueDeadLetters(queue);
-    }
-
-    @Override
-    public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
-        return store.nextVisible(windows);
     }
 }
