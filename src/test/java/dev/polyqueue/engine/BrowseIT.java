@@ -1,15 +1,15 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.message.search.MessageState;
-import dev.polyqueue.engine.message.search.FoundMessage;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.search.Browse;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,7 +42,9 @@ class BrowseIT {
         List<FoundMessage> all = browse(queue, new Browse(true, true, 10, MUCH));
         assertThat(all).extracting(browsed -> browsed.receiveCount()).containsExactly(1, 0, 0);
         long now = engine.clock.now();
-        assertThat(all).extracting(browsed -> browsed.state(now)).containsExactly(MessageState.IN_FLIGHT, MessageState.VISIBLE, MessageState.DELAYED);
+        assertThat(all)
+                .extracting(browsed -> browsed.state(now))
+                .containsExactly(MessageState.IN_FLIGHT, MessageState.VISIBLE, MessageState.DELAYED);
 
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("left");
     }

@@ -1,7 +1,5 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.message.search.FoundMessage;
-import dev.polyqueue.engine.message.DeliveryStore;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
@@ -10,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageService;
@@ -21,6 +19,8 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.Settled.Outcome;
+import dev.polyqueue.engine.message.search.Browse;
+import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
@@ -61,7 +61,8 @@ class ConsumerGroupIT {
     private final TestServer server = TestServer.shared();
     private final EngineFixture engine = new EngineFixture(server);
     private final MessageService messages = new MessageService(
-            server.bean(MessageStore.class), server.bean(DeliveryStore.class),
+            server.bean(MessageStore.class),
+            server.bean(DeliveryStore.class),
             server.bean(Receivers.class),
             List.of(TEAM),
             server.bean(QueueCache.class),
@@ -91,7 +92,6 @@ class ConsumerGroupIT {
         send(queue, "a");
 
         assertThat(get(engine.queries.browse(queue, queue.primary(), new Browse(false, false, 10, 100))))
-                
                 .extracting(FoundMessage::message)
                 .satisfiesExactly(message -> {
                     assertThat(message.body()).isEqualTo("a".getBytes(StandardCharsets.UTF_8));

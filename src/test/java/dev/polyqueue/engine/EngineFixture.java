@@ -1,6 +1,5 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -12,6 +11,7 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;

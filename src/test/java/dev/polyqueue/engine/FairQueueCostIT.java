@@ -236,7 +236,7 @@ class FairQueueCostIT {
                     long micros = (System.nanoTime() - start) / 1_000;
                     long[] after = read();
                     return new Cost(
-                            EngineFixture.bodies(result.shares().get(0)),
+                            EngineFixture.bodies(result.deliveriesByReceiver().get(0)),
                             after[0] - before[0],
                             after[1] - before[1],
                             after[2] - before[2],

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.message.search.FoundMessage;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
@@ -15,6 +14,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
 import java.util.List;

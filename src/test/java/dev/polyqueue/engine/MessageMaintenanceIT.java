@@ -47,7 +47,7 @@ class MessageMaintenanceIT {
         engine.send(standard, "young");
         engine.sendFifo(fifo, "g", "d2", "young");
         removeAll(maintenance::removeExpired);
-        removeAll(maintenance::removeOldWindows);
+        removeAll(maintenance::removeExpiredFifoState);
         assertThat(rows("fifo_deduplication", fifo))
                 .as("kept until all accounts have reached their time")
                 .isEqualTo(2);
@@ -63,7 +63,7 @@ class MessageMaintenanceIT {
         jdbc.update(
                 "UPDATE fifo_deduplication SET expires_at = ? WHERE deduplication = 'd1'",
                 System.currentTimeMillis() - 1_000);
-        removeAll(maintenance::removeOldWindows);
+        removeAll(maintenance::removeExpiredFifoState);
         assertThat(rows("fifo_deduplication", fifo)).isEqualTo(1);
     }
 

@@ -1,6 +1,5 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -8,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.CitusCluster;

@@ -4,13 +4,13 @@ import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.Shards.Results;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
-import dev.polyqueue.engine.citus.Shards.Results;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.CitusCluster.Node;
 import dev.polyqueue.testing.Slow;

@@ -1,15 +1,14 @@
 package dev.polyqueue.testing;
 
-import dev.polyqueue.engine.message.DeliveryStore;
-import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
-import dev.polyqueue.engine.message.search.Browse;
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -68,7 +67,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     public final class RunningClaim {
         private final Claim claim;
         private final ClaimRequest request;
-        private final List<List<Delivery>> shares = new ArrayList<>();
+        private final List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
         private final Set<Integer> deadLettered = new LinkedHashSet<>();
 
         private RunningClaim(Claim claim, ClaimRequest request) {
@@ -77,8 +76,10 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
             int taken = 0;
             for (int limit : request.limits()) {
                 if (taken < maxPerClaim) {
-                    shares.add(take(Math.min(limit, maxPerClaim - taken)));
-                    taken += shares.get(shares.size() - 1).size();
+                    deliveriesByReceiver.add(take(Math.min(limit, maxPerClaim - taken)));
+                    taken += deliveriesByReceiver
+                            .get(deliveriesByReceiver.size() - 1)
+                            .size();
                 }
             }
         }
@@ -90,13 +91,13 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
         /** Delivers the messages. */
         public void succeed() {
             deadLettered.forEach(target -> claim.deadLettered());
-            claim.claimed(shares);
+            claim.claimed(deliveriesByReceiver);
         }
 
         /** Rolls back. */
         public void fail() {
-            for (List<Delivery> share : shares) {
-                for (Delivery delivery : share) {
+            for (List<Delivery> deliveries : deliveriesByReceiver) {
+                for (Delivery delivery : deliveries) {
                     Stored stored = find(delivery.receipt());
                     stored.visibleAt = stored.visibleBefore;
                     stored.receiveCount--;
@@ -106,9 +107,9 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
         }
 
         private List<Delivery> take(int limit) {
-            List<Delivery> share = new ArrayList<>();
+            List<Delivery> deliveries = new ArrayList<>();
             for (Stored stored : messages) {
-                if (share.size() < limit
+                if (deliveries.size() < limit
                         && stored.visibleAt <= clock.now()
                         && stored.isIn(request.consumerGroup().id(), request.channel())) {
                     DeadLetterTarget target = request.deadLetters().get();
@@ -116,11 +117,11 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
                         stored.consumerGroupId = target.consumerGroupId();
                         deadLettered.add(target.consumerGroupId());
                     } else {
-                        share.add(receive(stored));
+                        deliveries.add(receive(stored));
                     }
                 }
             }
-            return share;
+            return deliveries;
         }
 
         private Delivery receive(Stored stored) {
@@ -271,12 +272,13 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis) {
+    public CompletableFuture<Attempt> repeatAttempt(
+            Queue queue, ConsumerGroup group, String attemptId, long timeoutMillis) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public CompletableFuture<Boolean> remember(
+    public CompletableFuture<Boolean> rememberAttempt(
             Queue queue, ConsumerGroup group, String attemptId, List<Receipt> receipts) {
         throw new UnsupportedOperationException();
     }

@@ -1,10 +1,11 @@
 package dev.polyqueue.engine.bulk;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.CitusSql;
+import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -12,7 +13,6 @@ import dev.polyqueue.engine.message.standard.DeliveryKey;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
-import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

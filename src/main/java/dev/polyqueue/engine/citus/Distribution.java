@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Says how many queues one statement may serve. Citus runs a statement as PostgreSQL would only if it stays within one shard, so there
- * it gets one queue at a time. The text of the statement is the same.
+ * Knows whether the database is a Citus cluster, and splits the rows of a batch accordingly. Citus runs a statement as
+ * PostgreSQL would only if it stays within one shard, so there each execution serves one queue. The text of the
+ * statement is the same.
  */
 public final class Distribution {
 
@@ -22,7 +23,7 @@ public final class Distribution {
         this.citus = citus;
     }
 
-    /** Whether Citus distributes the tables of messages. Another server may bring that about while this one runs. */
+    /** Whether Citus distributes the message tables. Another server may distribute them while this one is running. */
     public boolean citus() {
         return citus;
     }
@@ -31,7 +32,7 @@ public final class Distribution {
         citus = true;
     }
 
-    /** False for the ID of a queue or topic whose messages are on a worker that is known not to answer. */
+    /** Returns false if the messages of this queue or topic are on a worker that is known to be down. */
     public boolean isReachable(long id) {
         Set<Long> ids = unreachable;
         return ids.isEmpty() || !ids.contains(id);
@@ -51,10 +52,10 @@ public final class Distribution {
     }
 
     /**
-     * Splits the rows of a batch into those of each execution of a statement: all of them on plain PostgreSQL, and those of one queue on
-     * Citus, in the order of the IDs. Rows keep their order. No rows give no part.
+     * Splits the rows of a batch into one partition on plain PostgreSQL, and into one for each queue on Citus, ordered
+     * by queue ID. Rows keep their order. Without rows, there is no partition.
      *
-     * @param queueId the value of the distribution column, which for publications and pushes is the ID of the topic
+     * @param queueId gives the distribution column, which for publications and pushes is the topic ID
      */
     public <R> List<QueuePartition<R>> split(Collection<R> rows, ToLongFunction<? super R> queueId) {
         if (rows.isEmpty()) {

@@ -32,9 +32,9 @@ public record QueuePartition<R>(List<R> rows, long queueId, boolean anyQueue) {
     }
 
     /**
-     * The text of an {@code INSERT ... VALUES (:queueId, unnest(...), ...)}, which Citus passes on to one shard without planning it. For
-     * rows of several queues, it takes their IDs from the array {@code queueIds} instead. Citus refuses an expression around
-     * an {@code unnest}.
+     * Adapts an {@code INSERT ... VALUES (:queueId, unnest(...), ...)} to this partition. Citus passes this form on to
+     * one shard without planning it, as long as no expression surrounds an {@code unnest}. For rows of several queues,
+     * the IDs come from the array {@code queueIds} instead.
      */
     public String insert(String statement) {
         return anyQueue ? statement.replace("VALUES (:queueId,", "VALUES (unnest(:queueIds::int8[]),") : statement;

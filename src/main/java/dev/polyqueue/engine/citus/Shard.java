@@ -23,7 +23,10 @@ public record Shard<R>(List<R> rows, List<Long> queueIds) {
         return new Shard<>(rows, List.of(queueId));
     }
 
-    /** For statements on a table whose indexes begin with the distribution column, which must not be read by that column alone. */
+    /**
+     * Converts a partition, for a table whose indexes begin with the distribution column. The shard's condition keeps
+     * the planner from reading such a table by that column alone.
+     */
     public static <R> Shard<R> of(QueuePartition<R> part) {
         return part.anyQueue() ? whole(part.rows()) : of(part.queueId(), part.rows());
     }

@@ -1,12 +1,12 @@
 package dev.polyqueue.engine.citus;
 
-import dev.polyqueue.engine.transaction.Outage;
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Transactions;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.sql.SqlArrays;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Outage;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,20 +26,24 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Divides work that concerns all queues, or all topics, by the shards of Citus. One statement for each queue would cost too much, and one
- * for all shards could neither lock nor step through an index, and would fail with any node. Plain PostgreSQL counts as one shard.
+ * Divides work that concerns all queues or all topics by Citus shard. One statement for each queue would cost too much.
+ * One statement for all shards could neither lock rows nor step through an index, and would fail whenever one node is
+ * down. Plain PostgreSQL counts as one shard.
  */
 @Component
 public class Shards {
 
     private static final Logger log = LoggerFactory.getLogger(Shards.class);
 
-    /** A node that has an outage is left alone for so many times as long as it took to find that out. */
+    /** After an outage, a node is skipped for this many times as long as the failed attempt took. */
     private static final int BACKOFF_FACTOR = 5;
 
     private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** For Citus only. All distributed tables are co-located with this one. */
+    /**
+     * Finds the shard and the node of each queue ID, on Citus only. All distributed tables are co-located, so any one
+     * of them gives the answer.
+     */
     private static final String LOCATE = """
             SELECT placement.groupid, placement.shardid, array_agg(wanted.id) AS ids
             FROM unnest(:ids::int8[]) AS wanted(id)

@@ -2,10 +2,13 @@ package dev.polyqueue.engine.message;
 
 import java.util.List;
 
-/** The result of repeating a FIFO receive with the same attempt id (SQS contract 5.9). */
+/** The result of repeating a FIFO receive with the same attempt ID (SQS contract 5.9). */
 public sealed interface Attempt {
 
-    /** There was no earlier receive, it has expired, or its messages are visible again: receive new messages. */
+    /**
+     * There is nothing to repeat, so new messages are received: the ID is unknown or has expired, or the messages of
+     * that receive are visible again.
+     */
     record Fresh() implements Attempt {}
 
     /** The messages of the earlier receive, hidden again. */

@@ -16,7 +16,7 @@ public interface AttributeFilter {
 
         Dialect dialect();
 
-        /** Compiles a filter. Its text was already checked when it was given to the consumer group. */
+        /** Compiles a filter, whose text was validated when it was set on the consumer group. */
         AttributeFilter compile(String text);
     }
 }

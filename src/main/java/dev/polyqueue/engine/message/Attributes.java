@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The attributes of a message.
  *
- * @param user attributes that the sender attached, in the order sent
- * @param system values that the dialect maintains, such as the sender's id or a trace header
+ * @param user the attributes that the sender attached, in the order sent
+ * @param system values that the API maintains, such as the sender's ID or a trace header
  */
 public record Attributes(List<Attribute> user, Map<String, String> system) {
 

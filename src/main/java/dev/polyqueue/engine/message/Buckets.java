@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Buckets {
 
-    /** Messages without a priority or a channel. In SQS, only those without a message group that were never received. */
+    /**
+     * Messages without a priority or a channel. In SQS, only those without a message group that were never received.
+     */
     public static final int DEFAULT = 0;
 
     /** SQS messages that have been received. Claims read them first, because they are older than the new ones. */

@@ -12,7 +12,7 @@ public interface Caller {
         return "";
     }
 
-    /** Takes one of the server's limited slots for long polls until the request is answered. False if there is none. */
+    /** Takes one of the server's long-poll slots until the request is answered. Returns false if none is free. */
     default boolean mayWait() {
         return true;
     }

@@ -8,13 +8,11 @@ import java.security.NoSuchAlgorithmException;
 /**
  * A part of a consumer group's messages that can be received separately. It exists as long as it holds messages.
  *
- * @param name unique within the consumer group, case-sensitive
- * @param bucket where its messages are stored, never {@link Buckets#DEFAULT} or {@link Buckets#RECEIVED}. It is a 32-bit hash of the name, so two
- *     channels may share a bucket, and readers of a bucket must compare names too
+ * @param name unique within the consumer group, and case-sensitive
+ * @param bucket a 32-bit hash of the name, never {@link Buckets#DEFAULT} or {@link Buckets#RECEIVED}. Two channels can
+ *     share a bucket, so readers must compare the name too
  */
 public record Channel(String name, int bucket) {
-
-    
 
     /** The channel with the given name. */
     public static Channel named(String name) {

@@ -5,7 +5,10 @@ import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One claim for the receivers of a consumer group. It ends with one call of either {@link #claimed} or {@link #failed}. */
+/**
+ * One attempt to get messages for the receivers of a consumer group. The store calls back through this interface: first
+ * {@link #request}, and in the end either {@link #claimed} or {@link #failed}.
+ */
 public interface Claim {
 
     /** The queue to claim from. */
@@ -14,18 +17,22 @@ public interface Claim {
     /** The consumer group to claim from. */
     ConsumerGroup consumerGroup();
 
-    /** What the receivers want now, or null if none of them wants anything any more; the claim is then over. Asked once. */
+    /**
+     * Returns what the receivers want now. The store calls this once. Null means that all receivers have left, and ends
+     * the claim.
+     */
     @Nullable
     ClaimRequest request();
 
-    /** Reports what {@link #claimed} is about to get, in the order of commits. */
-    void committed(List<List<Delivery>> shares);
+    /** Reports the deliveries to observers, in commit order, before {@link #claimed} hands them out. */
+    void committed(List<List<Delivery>> deliveriesByReceiver);
 
     /**
-     * Hands each receiver its deliveries, in the order of the request's limits. No list is longer than its limit. If there are fewer
-     * lists than limits, the claim has stopped before the end of the visible messages, and the next one serves the other receivers.
+     * Hands each receiver its deliveries. The lists are in the order of the request's limits, and none is longer than
+     * its limit. Fewer lists than limits mean that the claim stopped early, and the next claim serves the other
+     * receivers.
      */
-    void claimed(List<List<Delivery>> shares);
+    void claimed(List<List<Delivery>> deliveriesByReceiver);
 
     void failed(RuntimeException failure);
 

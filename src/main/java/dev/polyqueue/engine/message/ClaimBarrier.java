@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells when the receivers of a consumer group have got the messages that are visible now, which may take several claims. Guarded by
- * the lock of {@link ConsumerGroupReceivers}.
+ * Lets a caller wait until the receivers of a consumer group have the messages that are visible now, which may take
+ * several claims. The lock of {@link ConsumerGroupReceivers} guards it.
  */
 final class ClaimBarrier {
 
@@ -15,7 +15,7 @@ final class ClaimBarrier {
     private static final class Waiter {
 
         private final CompletableFuture<?> served = new CompletableFuture<>();
-        /** Each claim serves at least the receiver that has waited longest, so there are never more than receivers. */
+        /** An upper bound: each claim serves at least the receiver that has waited longest. */
         private int claimsLeft;
 
         private boolean begun;
@@ -30,9 +30,9 @@ final class ClaimBarrier {
     private int delivering;
 
     /**
-     * Completes when the claims that begin from now on have left no receiver unserved.
+     * Completes when claims that begin after this call have served every receiver that can be served.
      *
-     * @param receivers how many wait now
+     * @param receivers the number of receivers that are waiting now
      */
     CompletableFuture<?> await(int receivers) {
         if (receivers == 0 && delivering == 0) {
@@ -51,7 +51,7 @@ final class ClaimBarrier {
     /**
      * Must be called when a claim has ended, before its messages are delivered.
      *
-     * @param full whether it may have left visible messages
+     * @param full whether the claim may have left visible messages behind
      * @param followed whether another claim follows
      */
     void end(boolean full, boolean followed) {
@@ -71,7 +71,7 @@ final class ClaimBarrier {
         complete();
     }
 
-    /** Must be called when no claim follows, although none has ended. */
+    /** Must be called when claiming stops without a result, because it failed or no receiver is left. */
     void stop() {
         waiters.forEach(waiter -> waiter.claimsLeft = 0);
         complete();
@@ -79,10 +79,10 @@ final class ClaimBarrier {
 
     private void complete() {
         if (delivering == 0 && !waiters.isEmpty()) {
+            // Completes on another thread, because this one holds the lock.
             waiters.stream()
                     .filter(waiter -> waiter.claimsLeft <= 0)
-                    .forEach(waiter ->
-                            waiter.served.completeAsync(() -> null)); // not on this thread, which holds the lock
+                    .forEach(waiter -> waiter.served.completeAsync(() -> null));
             waiters.removeIf(waiter -> waiter.claimsLeft <= 0);
         }
     }

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message;
 
-/** How many bytes of bodies and attributes the claims of one batch may still read. Not thread-safe. */
+/** The bytes of bodies and attributes that the claims of one batch may still read. Not thread-safe. */
 public final class ClaimBudget {
 
     private long left;

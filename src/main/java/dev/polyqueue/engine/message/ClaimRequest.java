@@ -6,15 +6,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the receivers want.
+ * The combined request of the receivers that one claim serves.
  *
  * @param channel the only channel to claim from, or null for any
- * @param limits maximum number of deliveries for each receiver, each at least 1; the messages of one FIFO message
- *     group go to one receiver only, and a receiver gets messages of one channel only
- * @param maxBytes maximum stored size of all deliveries together, see {@link Receive#maxBytes}
- * @param deadLetters tells where to move messages that were received too often, or null to keep delivering them; may block
- * @param visibleSince epoch milliseconds; deliveries that became visible at this time or later may have been committed
- *     after an earlier claim had already passed them. {@link Long#MAX_VALUE} if none is known
+ * @param limits the maximum number of deliveries for each receiver, each at least 1. The messages of a FIFO message
+ *     group all go to one receiver, and each receiver gets messages of one channel only
+ * @param maxBytes the maximum stored size of all deliveries together, see {@link Receive#maxBytes}
+ * @param deadLetters supplies the target for messages that were received too often, or null if they are still
+ *     delivered; may block
+ * @param visibleSince the time, in epoch milliseconds, to which the claim must lower its watermarks, because messages
+ *     were committed there after an earlier claim had passed; {@link Long#MAX_VALUE} if there are none
  */
 public record ClaimRequest(
         Queue queue,
@@ -26,7 +27,7 @@ public record ClaimRequest(
         Supplier<@Nullable DeadLetterTarget> deadLetters,
         long visibleSince) {
 
-    /** The same request, for which more deliveries may have become visible at the given time or later. */
+    /** Returns a copy whose {@link #visibleSince} is no later than the given time. */
     public ClaimRequest since(long time) {
         return new ClaimRequest(
                 queue,
@@ -49,10 +50,10 @@ public record ClaimRequest(
     }
 
     /**
-     * A message that was claimed for this request, with its receipt.
+     * Builds the delivery and the receipt of a message that was claimed for this request.
      *
-     * @param bucket where its delivery is now
-     * @param receiveCount including this receive
+     * @param bucket the bucket that the message is in after the claim
+     * @param receiveCount the receive count, including this receive
      */
     public Delivery delivery(Message message, int bucket, int receiveCount, long firstReceivedAt, long now) {
         Receipt receipt = new Receipt(
@@ -69,11 +70,11 @@ public record ClaimRequest(
     }
 
     /**
-     * Whether a claim must delete a message because of its age. One whose last visibility timeout has ended in time is a dead letter
-     * since then, however late it moves. All times are epoch milliseconds.
+     * Whether a message has expired, so that a claim must delete it. An MNS message whose last visibility timeout ended
+     * within its retention period is a dead letter instead, however late it is moved. Times are epoch milliseconds.
      *
-     * @param target as given by {@link #deadLetters}
-     * @param receives how often it was received from this queue
+     * @param target the result of {@link #deadLetters}
+     * @param receives how often the message was received from this queue
      */
     public boolean isExpired(@Nullable DeadLetterTarget target, long sentAt, long visibleAt, int receives, long now) {
         boolean deadLetter = target != null

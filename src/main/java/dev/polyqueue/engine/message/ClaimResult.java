@@ -5,41 +5,45 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a claim has done.
+ * The result of a claim.
  *
- * @param shares the deliveries of each receiver, see {@link Claim#claimed}
- * @param bytes the size of their bodies and attributes
- * @param expired the IDs of the messages that it has deleted because their retention period was over
- * @param deadLettered the IDs of the messages that it has moved to the target
- * @param target where it moves dead letters; null if nowhere
+ * @param deliveriesByReceiver see {@link Claim#claimed}
+ * @param bytes the size of the delivered bodies and attributes
+ * @param expired the IDs of the messages that were deleted because their retention period was over
+ * @param deadLettered the IDs of the messages that were moved to the target
+ * @param target the dead-letter target, or null if there is none
  */
 public record ClaimResult(
-        List<List<Delivery>> shares,
+        List<List<Delivery>> deliveriesByReceiver,
         long bytes,
         List<Long> expired,
         List<Long> deadLettered,
         @Nullable DeadLetterTarget target) {
 
-    /** How many expired messages and dead letters a claim clears out of its way. The next claim goes on. */
+    /** The number of expired messages and dead letters that one claim removes. The next claim continues the work. */
     public static final int MAX_REMOVALS = 1_000;
 
-    /** The size of these messages, unless a single one is larger. */
+    /** The total size of the messages that one claim removes, unless a single one is larger. */
     public static final long MAX_REMOVED_BYTES = 4 << 20;
 
-    /** No message is visible. */
+    /** The result if no message is visible. */
     public static ClaimResult empty(int receivers) {
         return new ClaimResult(Collections.nCopies(receivers, List.of()), 0, List.of(), List.of(), null);
     }
 
-    /** The result of a claim before which dead letters were moved. More may be in the way, so the next claim serves who has got nothing. */
+    /**
+     * Adds dead letters that were moved just before the claim. More of them may be blocking the queue, so receivers
+     * that got nothing are left to the next claim.
+     */
     public ClaimResult afterMoving(List<Long> moved) {
-        List<List<Delivery>> served =
-                shares.stream().takeWhile(share -> !share.isEmpty()).toList();
+        List<List<Delivery>> served = deliveriesByReceiver.stream()
+                .takeWhile(deliveries -> !deliveries.isEmpty())
+                .toList();
         return moved.isEmpty() ? this : new ClaimResult(served, bytes, expired, moved, target);
     }
 
-    /** Whether it could do nothing, because the next message is larger than the memory that it was given. */
+    /** Whether the claim did nothing because the next message did not fit into its memory budget. */
     public boolean lacksMemory() {
-        return shares.isEmpty() && expired.isEmpty() && deadLettered.isEmpty();
+        return deliveriesByReceiver.isEmpty() && expired.isEmpty() && deadLettered.isEmpty();
     }
 }

@@ -21,8 +21,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receivers of one consumer group, or of one of its channels, served in order of arrival. At most one claim runs at
- * a time; receivers that arrive or are woken meanwhile are served by the next one.
+ * The receivers of one consumer group, or of one of its channels, which are served in order of arrival. At most one
+ * claim runs at a time, and this object is its callback. Receivers that arrive or are woken meanwhile are served by the
+ * next claim.
  */
 final class ConsumerGroupReceivers implements Claim {
 
@@ -32,7 +33,7 @@ final class ConsumerGroupReceivers implements Claim {
     /** If the two deadlines of a receiver differ by less, one alarm is enough. */
     private static final long SAME_TIME_MILLIS = 10;
 
-    /** How far to look ahead. {@link Receivers#poll} finds deliveries that become visible later. */
+    /** How far to look ahead for hidden messages. {@link Receivers#poll} finds those that become visible later. */
     private static final long LOOK_AHEAD_MILLIS = 1_000;
 
     private static final long UNKNOWN = Long.MAX_VALUE;
@@ -59,31 +60,34 @@ final class ConsumerGroupReceivers implements Claim {
     /** Takes over the receivers when this object is retired; null while it is in use. */
     private @Nullable Consumer<Receiver> successor;
 
-    /** Number of deliveries that became visible since the last request; {@link #MAX_PER_CLAIM} if unknown. */
+    /** The number of messages that became visible since the last claim began; {@link #MAX_PER_CLAIM} if unknown. */
     private int expected;
-    /** The earliest time at which a delivery that was reported since the last request became visible. */
+    /** The earliest visibility time of the messages that were reported since the last claim began. */
     private long visibleSince = UNKNOWN;
-    /** Lower bound for the time at which the next hidden delivery becomes visible, known once {@link #lookedAhead}. */
+    /**
+     * A lower bound for the time when the next hidden message becomes visible. Valid once {@link #lookedAhead} is set.
+     */
     private long nextVisible = UNKNOWN;
 
     private boolean lookedAhead;
     private long lastRequestAt;
-    /** When the last claim began that has left no visible message. */
+    /** The start time of the last claim that left no visible message behind. */
     private long emptyAt;
 
     private long lastUsed;
 
-    /** When a receiver last came or left, in epoch milliseconds of real time. */
+    /** The last time that a receiver arrived or left, in epoch milliseconds of real time. */
     private long polledAt;
 
-    private long deliveries;
+    private long deliveredCount;
 
     ConsumerGroupReceivers(
             Queue queue,
             ConsumerGroup consumerGroup,
             @Nullable Channel channel,
             Receivers allReceivers,
-            MessageStore store, DeliveryStore deliveryStore,
+            MessageStore store,
+            DeliveryStore deliveryStore,
             QueueCache queues,
             Alarms alarms,
             Clocks clocks) {
@@ -107,7 +111,7 @@ final class ConsumerGroupReceivers implements Claim {
         return consumerGroupId;
     }
 
-    /** Where to look for deliveries that became visible in the past or will become visible in the near future. */
+    /** Returns the time window around now in which a poll looks for messages. */
     synchronized VisibilityWindow window(long pastMillis, long aheadMillis) {
         long now = clock.now();
         return new VisibilityWindow(queue, consumerGroupId, channel, Math.max(0, now - pastMillis), now + aheadMillis);
@@ -132,9 +136,9 @@ final class ConsumerGroupReceivers implements Claim {
         return !receivers.isEmpty() || polledAt >= time;
     }
 
-    /** How many messages the receivers have got. */
+    /** The number of messages delivered so far. */
     synchronized long deliveries() {
-        return deliveries;
+        return deliveredCount;
     }
 
     synchronized List<Receive> requests() {
@@ -142,7 +146,7 @@ final class ConsumerGroupReceivers implements Claim {
     }
 
     /** Takes over a changed queue and wakes the receivers, because a shorter delay may have made messages visible. */
-    void renew(Queue changed) {
+    void updateQueue(Queue changed) {
         synchronized (this) {
             queue = changed;
             consumerGroup = changed.consumerGroup(consumerGroupId).orElse(consumerGroup);
@@ -150,7 +154,7 @@ final class ConsumerGroupReceivers implements Claim {
         wake(0);
     }
 
-    /** Adds a receiver; false if this object is retired and the caller must look up another one. */
+    /** Adds a receiver. Returns false if this object is retired, so that the caller must look up its replacement. */
     boolean add(Receiver receiver, Queue current, ConsumerGroup definition) {
         synchronized (this) {
             if (successor != null) {
@@ -161,8 +165,8 @@ final class ConsumerGroupReceivers implements Claim {
             queue = current;
             consumerGroup = definition;
             if (receiver.state() == State.WAITING) {
-                expected =
-                        MAX_PER_CLAIM; // its consumer group got a new id, under which messages may already have arrived
+                // Its consumer group got a new ID, under which messages may already have arrived.
+                expected = MAX_PER_CLAIM;
             }
             if (!startClaim()) {
                 return true;
@@ -172,8 +176,8 @@ final class ConsumerGroupReceivers implements Claim {
         return true;
     }
 
-    /** Reports that a delivery is, or becomes, visible at the given time. */
-    void expect(long visibleAt) {
+    /** Wakes the receivers when a message becomes visible at the given time, or at once if that time has passed. */
+    void scheduleWakeup(long visibleAt) {
         synchronized (this) {
             if (visibleAt > clock.now()) {
                 sleepUntil(visibleAt);
@@ -188,12 +192,12 @@ final class ConsumerGroupReceivers implements Claim {
         claim();
     }
 
-    /** Reports that deliveries may have become visible, if it is not known when. */
+    /** Wakes the receivers because messages may have become visible at an unknown time. */
     void wake() {
         wake(UNKNOWN);
     }
 
-    /** Reports that deliveries may have become visible at the given time or later. */
+    /** Wakes the receivers because messages may have become visible at the given time or later. */
     void wake(long since) {
         if (prepareWake(since)) {
             claim();
@@ -208,7 +212,7 @@ final class ConsumerGroupReceivers implements Claim {
         return startClaim();
     }
 
-    /** Looks for messages again. Completes when the receivers that wait now have got what is visible now. */
+    /** Claims again. Completes when the receivers that are waiting now have the messages that are visible now. */
     CompletableFuture<?> serve() {
         CompletableFuture<?> delivered;
         boolean claim;
@@ -223,8 +227,8 @@ final class ConsumerGroupReceivers implements Claim {
     }
 
     /**
-     * Prepares a claim, which the caller must then request outside the lock. False if nobody waits, or if a claim is
-     * already running: {@link #next} then decides whether another claim follows.
+     * Marks a claim as running; the caller must then call {@link #claim} outside the lock. Returns false if nobody is
+     * waiting, or if a claim is already running. In that case {@link #next} decides whether another one follows.
      */
     private boolean startClaim() {
         if (claiming || receivers.isEmpty()) {
@@ -234,7 +238,7 @@ final class ConsumerGroupReceivers implements Claim {
         return true;
     }
 
-    /** Runs a claim that was prepared. While the account is paused, it finds nothing. */
+    /** Runs the claim that {@link #startClaim} has prepared. While the account is paused, it finds nothing. */
     private void claim() {
         if (!allReceivers.isPaused(account)) {
             deliveryStore.claim(this);
@@ -248,7 +252,7 @@ final class ConsumerGroupReceivers implements Claim {
 
     @Override
     public synchronized @Nullable ClaimRequest request() {
-        served = choose();
+        served = chooseReceivers();
         expected = 0;
         lastRequestAt = clock.now();
         if (served.isEmpty()) {
@@ -275,10 +279,10 @@ final class ConsumerGroupReceivers implements Claim {
     }
 
     /**
-     * The receivers to claim for: all new ones, and as many waiting ones as there are messages expected, as far as they
-     * have the same visibility timeout. Removes those whose clients have disconnected.
+     * Chooses the receivers for the next claim: all new ones, and as many waiting ones as messages are expected. They
+     * must all have the same visibility timeout. Receivers whose clients have disconnected are removed.
      */
-    private List<Receiver> choose() {
+    private List<Receiver> chooseReceivers() {
         List<Receiver> chosen = new ArrayList<>();
         int total = 0;
         for (Iterator<Receiver> each = receivers.iterator(); each.hasNext() && total < MAX_PER_CLAIM; ) {
@@ -302,20 +306,20 @@ final class ConsumerGroupReceivers implements Claim {
     }
 
     @Override
-    public void committed(List<List<Delivery>> shares) {
+    public void committed(List<List<Delivery>> deliveriesByReceiver) {
         List<Receiver> claimedFor;
         synchronized (this) {
             claimedFor = served;
         }
-        for (int i = 0; i < shares.size(); i++) {
-            if (!shares.get(i).isEmpty()) {
-                allReceivers.observer().received(claimedFor.get(i).request(), shares.get(i));
+        for (int i = 0; i < deliveriesByReceiver.size(); i++) {
+            if (!deliveriesByReceiver.get(i).isEmpty()) {
+                allReceivers.observer().received(claimedFor.get(i).request(), deliveriesByReceiver.get(i));
             }
         }
     }
 
     @Override
-    public void claimed(List<List<Delivery>> shares) {
+    public void claimed(List<List<Delivery>> deliveriesByReceiver) {
         long now = clock.now();
         long realNow = realClock.now();
         List<Runnable> answers = new ArrayList<>();
@@ -324,24 +328,24 @@ final class ConsumerGroupReceivers implements Claim {
             boolean full = true;
             for (int i = 0; i < served.size(); i++) {
                 Receiver receiver = served.get(i);
-                if (i >= shares.size() && !receiver.isOverdue(realNow) && !allReceivers.isDraining()) {
+                if (i >= deliveriesByReceiver.size() && !receiver.isOverdue(realNow) && !allReceivers.isDraining()) {
                     receiver.enter(State.NEW); // the claim has stopped before its turn
                     continue;
                 }
-                List<Delivery> share = i < shares.size() ? shares.get(i) : List.of();
-                full &= share.size() == receiver.limit();
+                List<Delivery> deliveries = i < deliveriesByReceiver.size() ? deliveriesByReceiver.get(i) : List.of();
+                full &= deliveries.size() == receiver.limit();
                 receiver.enter(State.WAITING);
-                if (!share.isEmpty() || receiver.isOver(now, realNow) || allReceivers.isDraining()) {
+                if (!deliveries.isEmpty() || receiver.isOver(now, realNow) || allReceivers.isDraining()) {
                     receivers.remove(receiver);
-                    answers.add(() -> answer(receiver, share));
+                    answers.add(() -> answer(receiver, deliveries));
                     polledAt = realNow;
-                    deliveries += share.size();
+                    deliveredCount += deliveries.size();
                 }
-                if (!share.isEmpty()) {
+                if (!deliveries.isEmpty()) {
                     sleepUntil(now + receiver.visibilityTimeout());
                 }
             }
-            full = full || mayHaveReachedMaxBytes(shares);
+            full = full || mayHaveReachedMaxBytes(deliveriesByReceiver);
             if (full) {
                 expected = MAX_PER_CLAIM;
             } else {
@@ -352,7 +356,7 @@ final class ConsumerGroupReceivers implements Claim {
             next = next();
             barrier.end(full, claiming);
         }
-        shares.forEach(this::announceDeadLetters);
+        deliveriesByReceiver.forEach(this::scheduleDeadLetterWakeups);
         next.run();
         answers.forEach(Runnable::run);
         synchronized (this) {
@@ -360,15 +364,15 @@ final class ConsumerGroupReceivers implements Claim {
         }
     }
 
-    /** Whether the claim may have left visible messages because of their size, which other receivers must then get. */
-    private boolean mayHaveReachedMaxBytes(List<List<Delivery>> shares) {
+    /** Whether the size limit may have made the claim leave visible messages, which other receivers must then get. */
+    private boolean mayHaveReachedMaxBytes(List<List<Delivery>> deliveriesByReceiver) {
         long maxBytes = served.get(0).request().maxBytes();
         if (maxBytes == Receive.ANY_SIZE) {
             return false;
         }
         long bytes = 0;
-        for (List<Delivery> share : shares) {
-            for (Delivery delivery : share) {
+        for (List<Delivery> deliveries : deliveriesByReceiver) {
+            for (Delivery delivery : deliveries) {
                 byte[] attributes = PackedAttributes.pack(delivery.message().attributes());
                 bytes += delivery.message().body().length + (attributes == null ? 0 : attributes.length);
             }
@@ -377,18 +381,18 @@ final class ConsumerGroupReceivers implements Claim {
     }
 
     /**
-     * Wakes receivers of the dead-letter group when messages that have just been delivered for the last time can move
-     * to it.
+     * Schedules a wakeup of the dead-letter group for each message that was just delivered for the last time. The
+     * message can move there when its visibility timeout ends.
      */
-    private void announceDeadLetters(List<Delivery> share) {
+    private void scheduleDeadLetterWakeups(List<Delivery> deliveries) {
         DeadLetterTarget target = deadLetters;
         if (target == null || target.source() != null) {
             return;
         }
-        for (Delivery delivery : share) {
+        for (Delivery delivery : deliveries) {
             if (delivery.receiveCount() >= target.maxReceiveCount()) {
                 Receipt receipt = delivery.receipt();
-                allReceivers.expect(target.consumerGroupId(), receipt.bucket(), receipt.visibleAt());
+                allReceivers.scheduleWakeup(target.consumerGroupId(), receipt.bucket(), receipt.visibleAt());
             }
         }
     }
@@ -448,8 +452,8 @@ final class ConsumerGroupReceivers implements Claim {
     }
 
     /**
-     * Answers the waiting receivers whose wait is over with an empty list. If the clock was moved beyond the end of a wait, messages
-     * may have become visible, and the receiver gets them first.
+     * Answers the waiting receivers whose wait is over with an empty list. If the clock was moved beyond the end of a
+     * wait, messages may have become visible, and the receiver gets them first.
      */
     private void endWaits(long now, long realNow) {
         List<Receiver> ended;
@@ -553,14 +557,18 @@ final class ConsumerGroupReceivers implements Claim {
             // A message may move to a dead-letter group once its last visibility timeout in the consumer group is over.
             if (consumerGroup.deadLettersOf() != null) {
                 queue.consumerGroup(consumerGroup.deadLettersOf())
-                        .ifPresent(above ->
-                                windows.add(new VisibilityWindow(queue, above.id(), channel, lastRequestAt, until)));
+                        .ifPresent(source ->
+                                windows.add(new VisibilityWindow(queue, source.id(), channel, lastRequestAt, until)));
             }
             store.nextVisible(windows).thenAccept(next -> handleNextVisible(Collections.min(next)));
         }
     }
 
-    /** Takes the result of a poll: when the next delivery becomes visible, {@link Long#MAX_VALUE} if that is not known. */
+    /**
+     * Handles the result of a poll.
+     *
+     * @param visibleAt when the next message becomes visible; {@link Long#MAX_VALUE} if that is not known
+     */
     void polled(long visibleAt) {
         if (visibleAt <= clock.now()) {
             wake(visibleAt);
@@ -572,20 +580,24 @@ final class ConsumerGroupReceivers implements Claim {
     /** @param visibleAt when the next delivery becomes visible, {@link Long#MAX_VALUE} if that is not known */
     private synchronized void handleNextVisible(long visibleAt) {
         if (visibleAt < Long.MAX_VALUE) {
-            // If it is already visible, the claim missed it because another node held its lock: retry a little later.
+            // If it is already visible, the claim missed it because another server held its lock: retry a little later.
             sleepUntil(Math.max(visibleAt, clock.now() + RETRY_MILLIS));
         }
     }
 
-    /** If the receive was cancelled meanwhile, its messages become visible again, unless somebody else has got them since. */
-    private void answer(Receiver receiver, List<Delivery> share) {
-        if (!receiver.future().complete(share) && !share.isEmpty()) {
-            List<VisibilityChange> back = share.stream()
+    /**
+     * Completes a receive. If it was cancelled meanwhile, its messages are made visible again, unless somebody else has
+     * received them since.
+     */
+    private void answer(Receiver receiver, List<Delivery> deliveries) {
+        if (!receiver.future().complete(deliveries) && !deliveries.isEmpty()) {
+            List<VisibilityChange> back = deliveries.stream()
                     .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
                     .toList();
             long since = clock.now();
             Queue from = queue();
-            deliveryStore.changeVisibility(
+            deliveryStore
+                    .changeVisibility(
                             from,
                             back,
                             ReceiptRule.IN_FLIGHT,

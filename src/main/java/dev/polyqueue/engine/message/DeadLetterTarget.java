@@ -7,12 +7,12 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where to move messages that were received too often.
+ * The destination of messages that were received too often.
  *
- * @param queue the queue that they are moved to, or stay in
+ * @param queue the dead-letter queue, or the messages' own queue if the target is a dead-letter group
  * @param consumerGroupId the consumer group that they are moved to
- * @param maxReceiveCount deliveries allowed
- * @param source name of the queue that they come from, or null if the target is the consumer group's own dead-letter group
+ * @param maxReceiveCount how often a message may be received before it is moved
+ * @param source the name of the queue that they come from, or null if the target is a dead-letter group
  */
 public record DeadLetterTarget(
         Queue queue,
@@ -20,12 +20,15 @@ public record DeadLetterTarget(
         int maxReceiveCount,
         @Nullable String source) {
 
-    /** Whether claims leave its dead letters alone, because they move when their visibility timeout ends. */
+    /** Whether messages move here as soon as their last visibility timeout ends, instead of when a claim finds them. */
     public boolean onTimeout() {
         return queue.key().dialect().deadLettersOnTimeout();
     }
 
-    /** Null if a consumer group keeps its messages. Blocks for a database round trip if the dead-letter queue is not cached. */
+    /**
+     * Returns the target of a consumer group, or null if it has none. Blocks for a database round trip if the
+     * dead-letter queue is not cached.
+     */
     public static @Nullable DeadLetterTarget of(Queue queue, ConsumerGroup consumerGroup, QueueCache queues) {
         Redrive redrive = queue.settings().redrive();
         if (redrive == null || redrive.deadLetterQueue() == null) {

@@ -22,10 +22,12 @@ public interface DeliveryStore {
     void claim(Claim claim);
 
     /** Deletes messages. The listener gets the results before the future completes. */
-    CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener);
+    CompletableFuture<List<Settled>> delete(
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener);
 
     /** Changes how long messages are hidden. The listener gets the results before the future completes. */
-    CompletableFuture<List<Settled>> changeVisibility(Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener);
+    CompletableFuture<List<Settled>> changeVisibility(
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener);
 
     /** Counts the messages of a channel, or of the whole consumer group if the channel is null. */
     CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel);

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A change to the sender's own tables that is committed together with its messages. It is written before them, and if it
- * is refused, they are not stored.
+ * A change to the sender's own tables that is committed together with its messages. It is written first, and if it is
+ * refused, the messages are not stored.
  *
- * @param rows about how many rows it changes
- * @param bytes about how many bytes it writes
+ * @param rows the approximate number of rows that it changes
+ * @param bytes the approximate number of bytes that it writes
  * @param committed runs after the commit, before the messages are reported; must be short
- * @param <T> describes the change
+ * @param <T> the description of the change
  */
 public record JointWrite<T>(Writer<T> writer, T change, int rows, long bytes, Runnable committed) {
 
-    /** Runs the statements for all its changes in a batch. */
+    /** Writes all changes of one kind that a batch contains. */
     public interface Writer<T> {
 
         /**

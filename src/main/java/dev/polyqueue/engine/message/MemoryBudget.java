@@ -10,8 +10,8 @@ import java.util.function.Supplier;
  * Bounds the bytes of messages that the server holds at once: in requests, in batches that wait for the database, in
  * responses that clients have not read yet, and in background work such as pushes and redrives.
  *
- * <p>Large requests are admitted while at most half of the budget is in use. What has been admitted and large responses may fill it
- * to seven eighths. So senders cannot starve consumers, and neither can stop small messages.
+ * <p>A large request is admitted only while it fits into half of the budget. Admitted messages and large responses may
+ * fill seven eighths. So senders cannot starve consumers, and there is always room for small messages.
  */
 public final class MemoryBudget {
 
@@ -32,14 +32,14 @@ public final class MemoryBudget {
     }
 
     /**
-     * Reserves memory for the body of a request. Empty if there is not enough: the request must then be throttled. A body that would
-     * never fit counts as three eighths of the budget, so that one such request is served at a time.
+     * Reserves memory for the body of a request. Empty if there is not enough: the request must then be throttled. A
+     * body that would never fit counts as three eighths of the budget, so that one such request is served at a time.
      */
     public Optional<Reservation> tryReserveForRequest(long bytes) {
         return tryReserve(Math.min(bytes, maxPerRequest()), limit / 2);
     }
 
-    /** The most bytes that one request should hold. So many can be reserved while the server has nothing else to do. */
+    /** The most bytes that one request should hold. An idle server can always reserve this much. */
     public long maxPerRequest() {
         return limit / 8 * 3;
     }
@@ -49,14 +49,20 @@ public final class MemoryBudget {
         return limit / 4;
     }
 
-    /** Runs a call that stores messages while their memory is reserved. Fails with {@link OverloadedException} if there is not enough. */
+    /**
+     * Runs a call that stores messages while their memory is reserved. Fails with {@link OverloadedException} if there
+     * is not enough.
+     */
     public <T> CompletableFuture<T> whileReserved(long bytes, Supplier<CompletableFuture<T>> call) {
         return tryReserve(bytes)
                 .map(reserved -> call.get().whenComplete((result, failure) -> reserved.close()))
                 .orElseGet(() -> CompletableFuture.failedFuture(new OverloadedException()));
     }
 
-    /** Reserves memory for messages that wait to be stored. Empty if there is not enough: the request must then be throttled. */
+    /**
+     * Reserves memory for messages that wait to be stored. Empty if there is not enough: the request must then be
+     * throttled.
+     */
     public Optional<Reservation> tryReserve(long bytes) {
         return tryReserve(bytes, largeLimit());
     }
@@ -67,20 +73,20 @@ public final class MemoryBudget {
         return before + bytes <= max ? Optional.of(new Reservation(bytes)) : Optional.empty();
     }
 
-    /** Reserves what a claim may read, see {@link #readable()}. That is nothing if the budget is used up. */
+    /** Reserves the {@link #readable()} bytes for a claim. The reservation is empty if the budget is used up. */
     public Reservation reserveForClaims() {
         return new Reservation(readable(used.getAndUpdate(now -> now + readable(now))));
     }
 
-    /** How many bytes of messages can be read for a response now, even if every one of them must be escaped. */
+    /** The bytes of messages that can be read for a response now, even if every character must be escaped. */
     public long readable() {
         return readable(used.get());
     }
 
     /**
-     * The size of the largest stored message, with its attributes, that this server reads. Every valid message is smaller.
-     * A larger one is left for a server with a larger budget, because a claim would wait forever for its memory. The size
-     * leaves a sixteenth of the budget to others, since the budget is seldom entirely free.
+     * The size of the largest stored message, with its attributes, that this server reads. Every valid message is
+     * smaller. A larger one is left for a server with a larger budget, because a claim would wait forever for the
+     * memory. The limit assumes that a sixteenth of the budget is in use, since it is seldom entirely free.
      */
     public long maxMessageBytes() {
         return readable(limit / 16);
@@ -96,7 +102,7 @@ public final class MemoryBudget {
         return limit / 8 * 7;
     }
 
-    /** Accounts for messages that are in memory already, such as those of a response, even beyond the limit. */
+    /** Records messages that are already in memory, such as those of a response, even if they exceed the limit. */
     public Reservation reserve(long bytes) {
         used.addAndGet(bytes);
         return new Reservation(bytes);
@@ -121,7 +127,7 @@ public final class MemoryBudget {
             this.bytes = new AtomicLong(bytes);
         }
 
-        /** Its size; 0 once it is closed. */
+        /** The reserved bytes; 0 once it is closed. */
         public long bytes() {
             return bytes.get();
         }

@@ -9,10 +9,10 @@ package dev.polyqueue.engine.message;
  */
 public record MessageCounts(long visible, long inFlight, long delayed) {
 
-    /** A noisy message group of a fair queue has at least so many messages in flight. */
+    /** A message group of a fair queue is noisy only if it has at least this many messages in flight. */
     public static final int NOISY_MESSAGES = 30;
 
-    /** They are also more than one in so many of the queue's. */
+    /** A noisy message group also has more than one in this many of the queue's messages in flight. */
     public static final int NOISY_ONE_IN = 10;
 
     public static final MessageCounts NONE = new MessageCounts(0, 0, 0);

@@ -5,8 +5,8 @@ import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 
 /**
- * Observes what happens to messages on this node. Many threads call it on the hottest paths, so it must return
- * immediately and must not throw. Lists of results are in the order of the messages, and may contain some that were refused.
+ * Observes what happens to messages on this server. Many threads call it on the hottest paths, so it must return
+ * immediately and must not throw. Result lists are in the order of the messages, and include refused ones.
  */
 public interface MessageObserver {
 
@@ -28,7 +28,7 @@ public interface MessageObserver {
     /**
      * Messages were moved out of a consumer group because they were received too often.
      *
-     * @param newIds their ids in the target, which are the same unless {@link DeadLetterTarget#onTimeout}
+     * @param newIds their IDs in the target, which differ only with {@link DeadLetterTarget#onTimeout}
      */
     default void deadLettered(
             Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids, List<Long> newIds) {}
@@ -37,11 +37,11 @@ public interface MessageObserver {
     default void moved(Queue source, List<Moved> messages) {}
 
     /**
-     * A message that was moved to another queue, where it is a new one, or back from a dead-letter group.
+     * A message that was moved to another queue, where it is a new message, or back from a dead-letter group.
      *
-     * @param id the id that it had
-     * @param newId the id that it has now
-     * @param consumerGroup the consumer group of the destination that has it now
+     * @param id its former ID
+     * @param newId its current ID
+     * @param consumerGroup the destination's consumer group that now holds it
      */
     record Moved(long id, long newId, Queue destination, ConsumerGroup consumerGroup) {
 

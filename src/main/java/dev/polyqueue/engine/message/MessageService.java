@@ -22,9 +22,9 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Service;
 
 /**
- * Sends, receives, deletes and reads messages. Calls return immediately. Their futures complete on a thread of the store, so dependent
- * actions must be short, and fail with {@link dev.polyqueue.engine.EngineException}. Results are in the order of the
- * request.
+ * Sends, receives, deletes and counts messages. Calls return immediately, and results are in the order of the request.
+ * Futures complete on a thread of the store, so dependent actions must be short. They fail with an
+ * {@link EngineException}.
  */
 @Service
 public class MessageService {
@@ -43,10 +43,12 @@ public class MessageService {
 
     /**
      * @param languages the filter language of each API that has one
-     * @param retries repeats calls that must read their queue again, which a thread of the store must not wait for
+     * @param retries runs repeated calls, which may block to read their queue and so must not run on a thread of the
+     *     store
      */
     public MessageService(
-            MessageStore store, DeliveryStore deliveryStore,
+            MessageStore store,
+            DeliveryStore deliveryStore,
             Receivers receivers,
             List<AttributeFilter.Language> languages,
             QueueCache queues,
@@ -64,7 +66,7 @@ public class MessageService {
     }
 
     /**
-     * Runs a call that looks up a queue and sends to it. Repeats the call if another node has changed the queue in
+     * Runs a call that looks up a queue and sends to it. Repeats the call if another server has changed the queue in
      * between.
      */
     public <T> CompletableFuture<T> onCurrentQueue(Supplier<CompletableFuture<T>> call) {
@@ -80,8 +82,8 @@ public class MessageService {
     }
 
     /**
-     * Stores messages in the given order, all or none; they are durable when the future completes. Fails with
-     * {@link QueueChangedException} if the given queue is outdated, see {@link #onCurrentQueue}. The transaction is
+     * Stores messages in the given order, all or none. They are durable when the future completes. If the given queue
+     * is outdated, the call fails and can be repeated, see {@link #onCurrentQueue}. The transaction is
      * {@code MessageBatchService.execute}, which concurrent calls share.
      */
     public CompletableFuture<List<SentMessage>> send(Queue queue, List<NewMessage> messages) {
@@ -97,8 +99,8 @@ public class MessageService {
     }
 
     /**
-     * Sends to several queues, and makes a change of the caller in the same commit. If that change is refused, nothing is
-     * stored and the result is empty.
+     * Sends to several queues, and commits a change of the caller with the messages. If that change is refused, nothing
+     * is stored and the result is empty.
      */
     public CompletableFuture<List<SentMessage>> send(List<SendRequest> requests, @Nullable JointWrite<?> joint) {
         List<Queue> targets = requests.stream().map(SendRequest::queue).toList();
@@ -108,8 +110,8 @@ public class MessageService {
                 routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
             }
         }
-        // Receivers of the first queue are woken before the commit, so that their claim shares it. Others may have
-        // another writer.
+        // Receivers of the first queue are woken before the commit, so that their claim joins this transaction. The
+        // other queues may belong to another writer thread, so their receivers are woken after the commit.
         long first = targets.get(0).id();
         WriteListener<List<SentMessage>> listener = WriteListener.of(
                 sent -> wakeReceivers(routed, sent, queue -> queue.id() == first),
@@ -121,7 +123,7 @@ public class MessageService {
                         .flatMap(message -> message.recipients().stream())
                         .map(ConsumerGroup::id)
                         .distinct()
-                        .forEach(receivers::announce);
+                        .forEach(receivers::notifyOtherServers);
             } else if (EngineException.causeOf(failure) instanceof QueueChangedException) {
                 targets.forEach(queues::invalidate);
             }
@@ -142,7 +144,7 @@ public class MessageService {
             RoutedMessage message = routed.get(i);
             if (chosen.test(message.queue()) && !sent.get(i).duplicate()) {
                 for (ConsumerGroup consumerGroup : message.recipients()) {
-                    receivers.expectHere(
+                    receivers.scheduleLocalWakeup(
                             consumerGroup.id(),
                             message.message().bucket(),
                             sent.get(i).visibleAt());
@@ -153,14 +155,15 @@ public class MessageService {
 
     /**
      * Receives messages; the list is empty if none arrived in time. Cancelling the future withdraws the request, unless
-     * it has an attempt id.
+     * it has an attempt ID.
      */
     public CompletableFuture<List<Delivery>> receive(Receive receive) {
         String attemptId = receive.queue().isFifo() ? receive.attemptId() : null;
         if (attemptId == null) {
             return receivers.add(receive);
         }
-        return store.repeat(receive.queue(), receive.consumerGroup(), attemptId, receive.visibilityTimeoutMillis())
+        return store.repeatAttempt(
+                        receive.queue(), receive.consumerGroup(), attemptId, receive.visibilityTimeoutMillis())
                 .thenCompose(attempt -> {
                     if (attempt instanceof Attempt.Repeated repeated) {
                         return CompletableFuture.completedFuture(repeated.deliveries());
@@ -177,7 +180,7 @@ public class MessageService {
             return CompletableFuture.completedFuture(deliveries);
         }
         List<Receipt> receipts = deliveries.stream().map(Delivery::receipt).toList();
-        return store.remember(receive.queue(), receive.consumerGroup(), attemptId, receipts)
+        return store.rememberAttempt(receive.queue(), receive.consumerGroup(), attemptId, receipts)
                 .thenApply(remembered -> deliveries);
     }
 
@@ -186,7 +189,7 @@ public class MessageService {
         long startedAt = clocks.now(queue.account());
         Consumer<List<Settled>> freeMessageGroups = settled -> {
             if (queue.isFifo()) {
-                receivers.wakeHere(queue.primary().id(), startedAt);
+                receivers.wakeLocal(queue.primary().id(), startedAt);
             }
         };
         return settle(
@@ -202,7 +205,7 @@ public class MessageService {
                                         freeMessageGroups, settled -> observer.deleted(queue, current, settled))))
                 .whenComplete((settled, failure) -> {
                     if (queue.isFifo()) {
-                        receivers.announce(queue.primary().id());
+                        receivers.notifyOtherServers(queue.primary().id());
                     }
                 });
     }
@@ -222,17 +225,18 @@ public class MessageService {
                     long now = clocks.now(queue.account());
                     for (VisibilityChange change : changes) {
                         long timeout = change.timeoutMillis();
-                        expect(queue, change.receipt(), timeout == 0 ? startedAt : now + timeout);
+                        scheduleWakeup(queue, change.receipt(), timeout == 0 ? startedAt : now + timeout);
                     }
                 });
     }
 
-    private void expect(Queue queue, Receipt receipt, long visibleAt) {
-        receivers.expect(receipt.consumerGroupId(), receipt.bucket(), visibleAt);
+    private void scheduleWakeup(Queue queue, Receipt receipt, long visibleAt) {
+        receivers.scheduleWakeup(receipt.consumerGroupId(), receipt.bucket(), visibleAt);
         if (queue.allConsumerGroups().size() > 1) {
             queue.consumerGroup(receipt.consumerGroupId())
                     .flatMap(queue::deadLetterGroup)
-                    .ifPresent(deadLetterGroup -> receivers.expect(deadLetterGroup.id(), receipt.bucket(), visibleAt));
+                    .ifPresent(deadLetterGroup ->
+                            receivers.scheduleWakeup(deadLetterGroup.id(), receipt.bucket(), visibleAt));
         }
     }
 
@@ -249,8 +253,8 @@ public class MessageService {
     }
 
     /**
-     * Settles the items whose message has not expired and whose group still has the same id (a purge changes it). The
-     * others are {@link Settled#GONE}.
+     * Settles the items whose receipts can still be valid. The others are {@link Settled#GONE}: their message has
+     * expired, or a purge has given their consumer group a new ID.
      */
     private <T> CompletableFuture<List<Settled>> settleCurrent(
             Queue queue,
@@ -286,8 +290,8 @@ public class MessageService {
     }
 
     /**
-     * Before receipts are used under {@link ReceiptRule#LATEST}, moves messages that have reached the maximum receive
-     * count to the dead-letter group, where these receipts are no longer valid.
+     * Moves messages that have reached the maximum receive count to the dead-letter group, where their receipts are no
+     * longer valid. Under {@link ReceiptRule#LATEST}, these receipts would otherwise still work.
      */
     private CompletableFuture<?> deadLetterExhausted(Queue queue, List<Receipt> receipts) {
         long now = clocks.now(queue.account());
@@ -300,7 +304,7 @@ public class MessageService {
                 .toArray(CompletableFuture[]::new));
     }
 
-    /** Completes when the sends, deletions and changes of visibility have ended that were requested for a queue so far. */
+    /** Completes when all sends, deletions and visibility changes requested for a queue so far have ended. */
     public CompletableFuture<?> awaitWrites(Queue queue) {
         return store.awaitWrites(queue);
     }
@@ -309,7 +313,7 @@ public class MessageService {
         return counts(queue, consumerGroup, null);
     }
 
-    /** Counts the messages of a channel, or of the whole group if null. */
+    /** Counts the messages of a channel, or of the whole consumer group if the channel is null. */
     public CompletableFuture<MessageCounts> counts(
             Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return deliveryStore.count(queue, consumerGroup, channel);
@@ -320,14 +324,15 @@ public class MessageService {
         return deliveryStore.countInFlight(queue, consumerGroup);
     }
 
-    /** Deletes the messages of the given channels from the given groups. */
+    /** Deletes the messages of the given channels from the given consumer groups. */
     public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
         return store.purge(queue, consumerGroups, channels);
     }
 
     /**
-     * Moves visible messages that have reached the consumer group's maximum receive count to its dead-letter group, as the next
-     * receive would. In MNS, moves those that are due to leave the queue or to arrive in it. Completes with the number of messages moved.
+     * Moves visible messages that have reached the maximum receive count to the dead-letter group, as the next receive
+     * would. In MNS, it moves the dead letters that are due to leave the queue or to arrive in it. Completes with the
+     * number of messages moved.
      */
     public CompletableFuture<Integer> deadLetterExhausted(Queue queue, ConsumerGroup consumerGroup) {
         if (queue.key().dialect().deadLettersOnTimeout()) {

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message;
 
 import static java.util.Map.entry;
+
 import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.sql.SqlFragments;
 import java.util.Map;

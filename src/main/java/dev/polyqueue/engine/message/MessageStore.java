@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 public interface MessageStore {
 
     /**
-     * Stores the messages in the given order, all or none; they are durable when the future completes. Fails with
-     * {@link dev.polyqueue.engine.QueueChangedException} if one of the given queues is outdated.
+     * Stores the messages in the given order, all or none. They are durable when the future completes. Fails with
+     * {@link dev.polyqueue.engine.QueueChangedException} if one of the queues is outdated.
      *
-     * @param queues at least one: those of the messages, and any others that must be up to date
-     * @param joint what else the transaction writes, or null. If that is refused, the result is empty and not reported
+     * @param queues the queues of the messages, and any others that must be up to date; at least one
+     * @param joint a further write for the same transaction, or null. If it is refused, the result is empty and the
+     *     listener is not called
      */
     CompletableFuture<List<SentMessage>> send(
             List<Queue> queues,
@@ -25,17 +26,18 @@ public interface MessageStore {
             @Nullable JointWrite<?> joint,
             WriteListener<List<SentMessage>> listener);
 
-    /** Repeats an earlier receive of a FIFO queue if there was one with the same attempt id. */
-    CompletableFuture<Attempt> repeat(Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis);
+    /** Repeats an earlier receive of a FIFO queue if there was one with the same attempt ID. */
+    CompletableFuture<Attempt> repeatAttempt(
+            Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis);
 
     /** Remembers for five minutes which messages a receive of a FIFO queue returned. */
-    CompletableFuture<Boolean> remember(
+    CompletableFuture<Boolean> rememberAttempt(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts);
 
-    /** Completes when the sends, deletions and changes of visibility have ended that were requested for a queue so far. */
+    /** Completes when all sends, deletions and visibility changes requested for a queue so far have ended. */
     CompletableFuture<?> awaitWrites(Queue queue);
 
-    /** Deletes the messages of the given channels from the given groups. */
+    /** Deletes the messages of the given channels from the given consumer groups. */
     CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels);
 
     /**
@@ -46,15 +48,14 @@ public interface MessageStore {
             Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount);
 
     /**
-     * Moves the dead letters that are due to leave a queue or to arrive in it, if its dialect has
-     * {@link dev.polyqueue.engine.queue.Dialect#deadLettersOnTimeout}; completes with their number. Claims, peeks and counts do that
-     * by themselves.
+     * Moves the MNS dead letters that are due to leave a queue or to arrive in it, and completes with their number.
+     * Does nothing for other queues. Claims and counts do this themselves.
      */
     CompletableFuture<Integer> moveDueDeadLetters(Queue queue);
 
     /**
-     * When the next delivery in each window becomes visible, in epoch milliseconds; {@link Long#MAX_VALUE} if none does.
-     * On Citus, a call for several queues blocks, and gives that value also for the queues of a worker that is down.
+     * Finds when the next message in each window becomes visible, in epoch milliseconds; {@link Long#MAX_VALUE} if none
+     * does. On Citus, a call for several queues blocks, and also returns that value for queues whose worker is down.
      */
     CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows);
 

@@ -46,7 +46,10 @@ public record NewMessage(
         return new NewMessage(body, attributes, millis, priority, channel, messageGroup, deduplicationId);
     }
 
-    /** About how much memory it takes. A trace header can be far larger than the message, and every copy has it. */
+    /**
+     * The approximate memory that it takes. System attributes count too, because a trace header can be far larger than
+     * the message.
+     */
     public long bytes() {
         long bytes = body.length + attributes.valueBytes();
         for (String value : attributes.system().values()) {
@@ -55,7 +58,7 @@ public record NewMessage(
         return bytes;
     }
 
-    /** The bucket to store it in: that of its channel, or of fair queues, or else its priority. */
+    /** The bucket to store it in, see {@link Buckets}. */
     public int bucket() {
         if (channel != null) {
             return channel.bucket();

@@ -10,10 +10,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a message's attributes, null if there are none. It consists of a version byte, the total size of
- * the names and values of the user attributes in four bytes (which queries add up), the number of
- * system and of user attributes in two bytes each, a byte for each user attribute that tells whether it is binary, and
- * then the system and user attributes, each part preceded by its length.
+ * Converts a message's attributes to and from their stored form, which is null if there are none. The format is:
+ *
+ * <ol>
+ *   <li>a version byte;
+ *   <li>the total size of the user attributes' names and values, in four bytes, which queries add up;
+ *   <li>the number of system attributes and of user attributes, in two bytes each;
+ *   <li>one byte for each user attribute, which says whether it is binary;
+ *   <li>the system attributes and then the user attributes, with the length before each name, type and value.
+ * </ol>
  */
 public final class PackedAttributes {
 

@@ -4,14 +4,14 @@ import dev.polyqueue.engine.queue.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a delivery by its position in the claim order after a receive, or after a send with a delay, so that
- * deleting or hiding it needs no search.
+ * The position of a message after a receive, or after a send with a delay. It contains the primary key of the row, so
+ * deleting the message or changing its visibility needs no search.
  *
- * @param queueId queue that it was received from
- * @param consumerGroupId storage id of the consumer group at that time
+ * @param queueId the queue that it was received from
+ * @param consumerGroupId the ID that the consumer group had at that time
  * @param visibleAt epoch milliseconds until which the receive hid it
- * @param id message id; the sequence number on a FIFO queue
- * @param receiveCount receive count including this receive; 0 for a delayed message
+ * @param id the message ID; on a FIFO queue, the sequence number
+ * @param receiveCount the receive count including this receive; 0 for a delayed message
  * @param receivedAt epoch milliseconds
  * @param sentAt epoch milliseconds
  * @param messageGroup set on FIFO queues, else null
@@ -42,7 +42,7 @@ public record Receipt(
                 message.messageGroup());
     }
 
-    /** The receipt after a change of visibility. */
+    /** The receipt after a visibility change. */
     public Receipt hiddenUntil(long newVisibleAt) {
         return new Receipt(
                 queueId, consumerGroupId, bucket, newVisibleAt, id, receiveCount, receivedAt, sentAt, messageGroup);

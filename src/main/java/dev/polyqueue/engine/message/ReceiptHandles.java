@@ -22,7 +22,7 @@ public final class ReceiptHandles {
 
     private final ThreadLocal<Mac> macs;
 
-    /** @param secret shared by all nodes, at least 16 bytes */
+    /** @param secret shared by all servers, at least 16 bytes */
     public ReceiptHandles(byte[] secret) {
         SecretKeySpec key = new SecretKeySpec(secret, ALGORITHM);
         this.macs = ThreadLocal.withInitial(() -> newMac(key));

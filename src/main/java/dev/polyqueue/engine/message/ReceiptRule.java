@@ -8,7 +8,10 @@ public enum ReceiptRule {
     LATEST,
     /** Only while this receive keeps the message in flight (SQS FIFO queues). */
     IN_FLIGHT,
-    /** As {@link #IN_FLIGHT}, and only until it is used to change the visibility (MNS). On standard queues, the two are the same. */
+    /**
+     * As {@link #IN_FLIGHT}, and only until it is used to change the visibility (MNS). On standard queues, the two are
+     * the same.
+     */
     ONCE;
 
     /** Whether a receipt ends with its visibility timeout. */

@@ -8,14 +8,13 @@ import org.jspecify.annotations.Nullable;
  * A request to receive messages.
  *
  * @param channel the only channel to receive from, or null for any
- * @param limit maximum number of messages, at least 1
- * @param maxBytes maximum stored size of their bodies and attributes, on standard queues; at least twice that of the
- *     largest message, and the same for all receives of a queue
+ * @param limit the maximum number of messages, at least 1
+ * @param maxBytes on standard queues, the maximum stored size of their bodies and attributes. It must be at least twice
+ *     the size of the largest message, and the same for all receives of a queue
  * @param visibilityTimeoutMillis how long the messages stay hidden from other receivers
  * @param waitMillis how long to wait for the first message; 0 for no wait
- * @param caller who has sent the request; must still be connected before messages are claimed for it after a wait
- * @param attemptId on FIFO queues, a repeated receive with the same id returns the same messages for five minutes; else
- *     null
+ * @param caller the client. After a wait, messages are claimed only if it is still connected
+ * @param attemptId on FIFO queues, a receive with the same ID returns the same messages for five minutes; else null
  */
 public record Receive(
         Queue queue,

@@ -15,7 +15,7 @@ final class Receiver {
         WAITING
     }
 
-    /** Less than the time that SDKs allow beyond the longest long poll. */
+    /** How long a receive may run beyond its wait time. SDKs allow more than this beyond the longest long poll. */
     private static final long MAX_OVERTIME_MILLIS = 8_000;
 
     private final Receive request;
@@ -51,12 +51,12 @@ final class Receiver {
         return request.visibilityTimeoutMillis();
     }
 
-    /** When the wait ends by the clock of the account, even without messages. */
+    /** The end of the wait by the account's clock. */
     long deadline() {
         return deadline;
     }
 
-    /** When the wait ends by the clock of the service, in case that of the account stands still or was set back. */
+    /** The end of the wait in real time, in case the account's clock is frozen or was set back. */
     long realDeadline() {
         return realDeadline;
     }
@@ -66,7 +66,10 @@ final class Receiver {
         return deadline <= now || realDeadline <= realNow;
     }
 
-    /** Whether claims have been busy for so long with dead letters and expired messages that the receive must end without messages. */
+    /**
+     * Whether the receive must end empty, because claims have spent too long removing dead letters and expired
+     * messages.
+     */
     boolean isOverdue(long realNow) {
         return realNow - realDeadline >= MAX_OVERTIME_MILLIS;
     }

@@ -24,9 +24,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * All receivers that want messages now, by consumer group. A waiting receiver holds no thread and no connection. It is
- * woken by messages stored on this node, by an alarm for the next delivery that becomes visible, and by announcements
- * and polls for messages stored on other nodes.
+ * All receivers that currently want messages, by consumer group. A waiting receiver holds no thread and no connection.
+ * It is woken by a send on this server, by an alarm when the next hidden message becomes visible, or by a notification
+ * or a poll if another server has stored a message.
  */
 @Component
 public final class Receivers implements QueueListener {
@@ -45,19 +45,20 @@ public final class Receivers implements QueueListener {
     private final Alarms alarms;
     private final Clocks clocks;
     private final MessageObserver observer;
-    /** Receivers that accept any channel, by group id. */
+    /** The receivers that accept any channel, by consumer group ID. */
     private final Map<Integer, ConsumerGroupReceivers> groups = new ConcurrentHashMap<>();
     /** Receivers that want one channel. */
     private final Map<ChannelKey, ConsumerGroupReceivers> byChannel = new ConcurrentHashMap<>();
 
-    /** For each account whose receivers get no messages, how many callers want that. */
+    /** The paused accounts, each with the number of callers that have paused it. */
     private final Map<String, Integer> paused = new ConcurrentHashMap<>();
 
     private volatile long fullPollDue = System.nanoTime();
     private volatile boolean draining;
 
     public Receivers(
-            MessageStore store, DeliveryStore deliveryStore,
+            MessageStore store,
+            DeliveryStore deliveryStore,
             QueueCache queues,
             Wakeups wakeups,
             Alarms alarms,
@@ -77,8 +78,9 @@ public final class Receivers implements QueueListener {
     }
 
     /**
-     * Serves a request. The future completes when there are messages, or with an empty list when the wait is over. If the server has
-     * no room for another long poll, it fails with {@link OverloadedException} instead of waiting, so that clients back off.
+     * Serves a request. The future completes when there are messages, or with an empty list when the wait is over. If
+     * the server has no room for another long poll, it fails with {@link OverloadedException} instead of waiting, so
+     * that clients back off.
      */
     public CompletableFuture<List<Delivery>> add(Receive receive) {
         long realNow = clocks.service().now(); // read first, so that its deadline is never the later one
@@ -102,54 +104,57 @@ public final class Receivers implements QueueListener {
         all().forEach(ConsumerGroupReceivers::endAbandonedWaits);
     }
 
-    /** Reports that a delivery of the consumer group is, or becomes, visible at the given time. */
-    public void expect(int consumerGroupId, int bucket, long visibleAt) {
-        expectHere(consumerGroupId, bucket, visibleAt);
-        announce(consumerGroupId);
+    /** Wakes the consumer group's receivers, on all servers, for a message that becomes visible at the given time. */
+    public void scheduleWakeup(int consumerGroupId, int bucket, long visibleAt) {
+        scheduleLocalWakeup(consumerGroupId, bucket, visibleAt);
+        notifyOtherServers(consumerGroupId);
     }
 
-    /** Like {@link #expect}, but only for the receivers of this server. */
-    void expectHere(int consumerGroupId, int bucket, long visibleAt) {
+    /** Like {@link #scheduleWakeup}, but only on this server. */
+    void scheduleLocalWakeup(int consumerGroupId, int bucket, long visibleAt) {
         ConsumerGroupReceivers group = groups.get(consumerGroupId);
         if (group != null) {
-            group.expect(visibleAt);
+            group.scheduleWakeup(visibleAt);
         }
         if (!byChannel.isEmpty()) {
             byChannel.forEach((single, receivers) -> {
                 if (single.consumerGroupId == consumerGroupId && single.channel.bucket() == bucket) {
-                    receivers.expect(visibleAt);
+                    receivers.scheduleWakeup(visibleAt);
                 }
             });
         }
     }
 
-    /** Reports that deliveries of the consumer group may have become visible at the given time or later. */
+    /**
+     * Wakes the consumer group's receivers, on all servers, because messages may have become visible at the given time
+     * or later.
+     */
     public void wake(int consumerGroupId, long since) {
-        wakeHere(consumerGroupId, since);
-        announce(consumerGroupId);
+        wakeLocal(consumerGroupId, since);
+        notifyOtherServers(consumerGroupId);
     }
 
-    /** Like {@link #wake}, but only for the receivers of this server. */
-    void wakeHere(int consumerGroupId, long since) {
+    /** Like {@link #wake}, but only on this server. */
+    void wakeLocal(int consumerGroupId, long since) {
         receiversOf(consumerGroupId).forEach(receivers -> receivers.wake(since));
     }
 
-    /** Wakes the receivers of a consumer group on other servers, after a commit. */
-    void announce(int consumerGroupId) {
+    /** Wakes the consumer group's receivers on other servers. Must be called after the commit. */
+    void notifyOtherServers(int consumerGroupId) {
         wakeups.announce(consumerGroupId);
     }
 
-    /** Completes when the receivers of an account that wait now have got the messages that are visible now. */
+    /** Completes when the account's waiting receivers have the messages that are visible now. */
     public CompletableFuture<?> serve(String account) {
         return CompletableFuture.allOf(
                 ofAccount(account).map(ConsumerGroupReceivers::serve).toArray(CompletableFuture[]::new));
     }
 
     /**
-     * Delivers no messages of some accounts until a task has completed. Receivers keep waiting meanwhile, and other
-     * nodes go on delivering.
+     * Pauses deliveries for some accounts until a task has completed. Their receivers keep waiting, and other servers
+     * keep delivering.
      *
-     * @param task started when the claims that are running have ended
+     * @param task starts when the running claims have ended
      */
     public <T> CompletableFuture<T> whilePaused(Set<String> accounts, Supplier<CompletableFuture<T>> task) {
         accounts.forEach(account -> paused.merge(account, 1, Integer::sum));
@@ -168,13 +173,13 @@ public final class Receivers implements QueueListener {
         return paused.containsKey(account);
     }
 
-    /** Whether a receiver waits for messages of a consumer group on this node, or has done so within some real time. */
+    /** Whether a receiver is waiting for the consumer group on this server, or was within the given real time. */
     public boolean isPolled(ConsumerGroup consumerGroup, Duration within) {
         long since = clocks.service().now() - within.toMillis();
         return receiversOf(consumerGroup.id()).anyMatch(receivers -> receivers.isPolledSince(since));
     }
 
-    /** A number that changes whenever this node delivers a message of an account. */
+    /** A number that changes whenever this server delivers a message of an account. */
     public long deliveries(String account) {
         return ofAccount(account).mapToLong(ConsumerGroupReceivers::deliveries).sum();
     }
@@ -200,13 +205,13 @@ public final class Receivers implements QueueListener {
     public void changed(Queue queue) {
         for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
 
-            receiversOf(consumerGroup.id()).forEach(receivers -> receivers.renew(queue));
+            receiversOf(consumerGroup.id()).forEach(receivers -> receivers.updateQueue(queue));
         }
     }
 
     /**
-     * Moves waiting receivers to the new ids of their groups after a change of the queue. Fails those whose group no
-     * longer exists.
+     * Moves waiting receivers to the new IDs of their consumer groups, as after a purge. Fails the receivers of a
+     * consumer group that no longer exists.
      */
     @Override
     public void consumerGroupsReplaced(Queue before, Queue after) {
@@ -226,7 +231,7 @@ public final class Receivers implements QueueListener {
         }
     }
 
-    /** Applies the changes of other nodes to queues that have receivers on this node. */
+    /** Applies the changes of other servers to queues that have receivers on this server. */
     @Override
     public void someChanged() {
         all().forEach(receivers -> {
@@ -252,8 +257,9 @@ public final class Receivers implements QueueListener {
     }
 
     /**
-     * A receive that has looked up its queue before a purge or a reset may arrive after the others were moved, and would
-     * wait where no message comes. Needs no database, because whoever sends a message has put the queue into the cache.
+     * Moves receivers that are waiting on an outdated consumer group ID. A receive that looked up its queue before a
+     * purge can arrive after the others were moved, and would never get a message. The cache is enough, because any
+     * send puts the current queue there.
      */
     private void catchUp(ConsumerGroupReceivers receivers) {
         Queue known = receivers.queue();
@@ -263,9 +269,11 @@ public final class Receivers implements QueueListener {
     }
 
     /**
-     * Looks for deliveries that are visible, or will be within two seconds, in all consumer groups with waiting receivers, and
-     * forgets groups that have had no receivers for a minute. Most calls look
-     * only for deliveries that became visible recently, because older parts of the index may be full of dead entries.
+     * Polls for messages in all consumer groups with waiting receivers, in case a notification was lost. It finds
+     * messages that are visible or will be within two seconds. Most polls look back only that far too, because older
+     * parts of the index may be full of dead entries.
+     *
+     * <p>It also forgets consumer groups that have had no receivers for a minute.
      */
     @Scheduled(fixedDelay = 500)
     public void poll() {
@@ -299,7 +307,7 @@ public final class Receivers implements QueueListener {
         }
     }
 
-    /** Ends all waits, current and future, without messages; for a node that is about to stop. */
+    /** Ends all current and future waits without messages, because the server is about to stop. */
     public void drain() {
         draining = true;
         all().forEach(ConsumerGroupReceivers::drain);
@@ -314,7 +322,7 @@ public final class Receivers implements QueueListener {
         return draining;
     }
 
-    /** How many receivers wait now. */
+    /** The number of waiting receivers. */
     public int waiting() {
         return all().mapToInt(ConsumerGroupReceivers::waiting).sum();
     }
@@ -346,7 +354,8 @@ public final class Receivers implements QueueListener {
     }
 
     private ConsumerGroupReceivers create(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return new ConsumerGroupReceivers(queue, consumerGroup, channel, this, store, deliveryStore, queues, alarms, clocks);
+        return new ConsumerGroupReceivers(
+                queue, consumerGroup, channel, this, store, deliveryStore, queues, alarms, clocks);
     }
 
     private void forget(ConsumerGroupReceivers receivers) {

@@ -5,7 +5,7 @@ import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 
 /**
- * A message to be stored, and where.
+ * A message to be stored, with its destination.
  *
  * @param recipients the consumer groups that get it; may be empty
  */

@@ -3,9 +3,9 @@ package dev.polyqueue.engine.message;
 /**
  * The result of sending a message.
  *
- * @param id message id; for a duplicate, that of the original message
+ * @param id message ID; for a duplicate, that of the original message
  * @param sequence sequence number within the message group, increasing but not consecutive; 0 on a standard queue
- * @param duplicate whether the message was discarded because its deduplication id had been used before
+ * @param duplicate whether the message was discarded because its deduplication ID had been used before
  * @param dropped whether it went to no consumer group because no enabled group selected it
  * @param visibleAt epoch milliseconds from which it can be received
  */

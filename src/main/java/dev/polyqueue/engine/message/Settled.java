@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of deleting a delivery or changing its visibility.
  *
- * @param receipt the new receipt after a change of visibility, else null
+ * @param receipt the new receipt after a visibility change, else null
  */
 public record Settled(Outcome outcome, @Nullable Receipt receipt) {
 

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deletion or a change of visibility.
+ * A deletion or a visibility change.
  *
  * @param timeoutMillis the new visibility timeout, or null to delete
  * @param now the time of the queue's account, in epoch milliseconds
@@ -17,9 +17,11 @@ public record Settlement(
     }
 
     /**
-     * Until when a change of visibility hides the delivery. With {@link ReceiptRule#LATEST}, a delivery that becomes visible at once
-     * returns to its original position in the queue (OCI contract 3.3). With {@link ReceiptRule#needsInFlight}, the result always differs
-     * from the time in the receipt, because the change must invalidate the receipt.
+     * Returns the time until which a visibility change hides the message.
+     *
+     * <p>With {@link ReceiptRule#LATEST}, a timeout of 0 returns the message to its original position in the queue (OCI
+     * contract 3.3). With {@link ReceiptRule#needsInFlight}, the result always differs from the time in the receipt,
+     * because the change must invalidate the receipt.
      */
     public long hiddenUntil() {
         long until = now + Objects.requireNonNull(timeoutMillis);

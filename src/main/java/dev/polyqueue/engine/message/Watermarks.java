@@ -9,9 +9,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Remembers where the next claim on an index range starts, so that it skips the dead entries left by earlier claims. A claim starts
- * earlier if this node has committed rows there since. Once a second, or up to every ten seconds if that is expensive, it starts at the beginning to
- * find rows that were locked, or that other nodes have committed late.
+ * Remembers where the next claim starts to read an index range. Every claim leaves dead index entries at the start of
+ * the range, which PostgreSQL cannot remove while an old transaction is open. Starting at the watermark skips them.
+ *
+ * <p>A claim starts earlier if this server has since committed rows before the watermark. Once a second, or up to every
+ * ten seconds if that is expensive, it starts at the beginning. That finds rows that were locked, or that other servers
+ * committed late.
  */
 @Component
 public class Watermarks {
@@ -42,15 +45,15 @@ public class Watermarks {
         clocks.onChange(changed -> marks.keySet().removeIf(range -> changed.test(range.account)));
     }
 
-    /** Where a claim starts to read a bucket. */
+    /** Begins a claim's scan of a bucket, at its watermark. */
     public Scan begin(ClaimRequest request, int bucket) {
         return begin(request, bucket, List.of());
     }
 
     /**
-     * Where a claim starts to look for some of the rows of a bucket.
+     * Begins a claim's scan for some of a bucket's rows, such as those of one channel.
      *
-     * @param subset says which; equal lists share a watermark
+     * @param subset identifies these rows; equal lists share a watermark
      */
     public Scan begin(ClaimRequest request, int bucket, List<?> subset) {
         Range range =
@@ -60,19 +63,19 @@ public class Watermarks {
         return new Scan(bucket, range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);
     }
 
-    /** For a bucket in which rows can appear anywhere. What the claim finds is not remembered. */
+    /** Begins a scan without a watermark, for a bucket in which rows can appear at any position. */
     public Scan fromBeginning(int bucket) {
         return new Scan(bucket, null, null);
     }
 
-    /** One claim's reading of one bucket. */
+    /** One claim's scan of one bucket. */
     public final class Scan {
 
         private final int bucket;
         private final @Nullable Range range;
         private final long startedAt = System.nanoTime();
 
-        /** Null if it starts at the beginning. */
+        /** Null if the scan starts at the beginning. */
         private final @Nullable Mark start;
 
         private Scan(int bucket, @Nullable Range range, @Nullable Mark start) {
@@ -85,7 +88,7 @@ public class Watermarks {
             return bucket;
         }
 
-        /** With {@link #startId}, the first key to read. */
+        /** Together with {@link #startId}, the first key to read. */
         public long startVisibleAt() {
             return start == null ? 0 : start.visibleAt;
         }
@@ -94,7 +97,10 @@ public class Watermarks {
             return start == null ? 0 : start.id;
         }
 
-        /** Records the first key that the claim has found. The next one starts there, which is right even after a rollback. */
+        /**
+         * Records the first key that the claim has found. The next claim starts there, and so misses nothing if this
+         * one is rolled back.
+         */
         public void found(long visibleAt, long id, long now) {
             if (range == null) {
                 return;

@@ -3,16 +3,16 @@ package dev.polyqueue.engine.message;
 import java.util.function.Consumer;
 
 /**
- * Follows a change of messages through its transaction. Both methods must be short, and must not use the database.
+ * Callbacks for the stages of a write. Both methods must be short, and must not use the database.
  *
- * @param <T> the result of the change
+ * @param <T> the result of the write
  */
 @FunctionalInterface
 public interface WriteListener<T> {
 
     /**
-     * Called in each attempt when the rows are written, although it may still be rolled back. A claim on the first queue of the change
-     * that is requested now runs in the same transaction or a later one, and so finds them.
+     * Called in each attempt once the rows are written, although the transaction may still roll back. A claim on the
+     * write's first queue that is requested now runs in the same transaction or a later one, and so finds the rows.
      */
     default void written(T result) {}
 

@@ -1,6 +1,7 @@
 /**
- * Messages: {@link dev.polyqueue.engine.message.MessageService} sends, receives and deletes them, and long polls wait for them here.
- * The packages below run the transactions and hold the SQL.
+ * Sends, receives and deletes messages. Start reading at {@link dev.polyqueue.engine.message.MessageService}; long
+ * polls wait in {@link dev.polyqueue.engine.message.Receivers}. The subpackages run the transactions and hold the SQL,
+ * whose placeholders {@link dev.polyqueue.engine.message.MessageSql} explains.
  */
 @NullMarked
 package dev.polyqueue.engine.message;

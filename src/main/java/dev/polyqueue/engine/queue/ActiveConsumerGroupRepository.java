@@ -1,12 +1,12 @@
 package dev.polyqueue.engine.queue;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.QueueChangedException;
-import dev.polyqueue.engine.sql.BoundStatement;
+import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.sql.BoundStatement;
 import java.util.Collection;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -1,12 +1,11 @@
 package dev.polyqueue.engine.redrive;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
-import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,14 +1,14 @@
 package dev.polyqueue.engine.redrive;
 
-import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
-import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.citus.CitusSql;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
@@ -27,7 +27,6 @@ import dev.polyqueue.engine.message.standard.NewDelivery;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.transaction.DiskSpace;
-import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

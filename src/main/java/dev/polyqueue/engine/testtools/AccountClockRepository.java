@@ -1,12 +1,11 @@
 package dev.polyqueue.engine.testtools;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 
-import dev.polyqueue.engine.topic.FifoTopicRepository;
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.message.MessageSql;
+import dev.polyqueue.engine.topic.FifoTopicRepository;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;

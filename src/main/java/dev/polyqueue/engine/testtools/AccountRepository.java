@@ -1,18 +1,17 @@
 package dev.polyqueue.engine.testtools;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.CitusSql;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.FifoTopicRepository;
 import dev.polyqueue.engine.transaction.DiskSpace;
-import dev.polyqueue.engine.citus.QueuePartition;
-import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;

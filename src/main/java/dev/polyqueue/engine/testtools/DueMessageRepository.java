@@ -1,17 +1,17 @@
 package dev.polyqueue.engine.testtools;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.CitusSql;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.transaction.CommitOrder;
-import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;

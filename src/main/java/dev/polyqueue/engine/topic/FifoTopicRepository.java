@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;

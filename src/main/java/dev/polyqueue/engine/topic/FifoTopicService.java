@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.topic.FifoTopicRepository.Original;
 import dev.polyqueue.engine.topic.FifoTopicRepository.Sequence;
-import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.transaction.Transactions;
 import java.util.HashMap;
 import java.util.List;

@@ -1,20 +1,20 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.CitusSql;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
-import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.citus.QueuePartition;
-import dev.polyqueue.engine.citus.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;

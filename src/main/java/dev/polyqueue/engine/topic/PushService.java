@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageService;
@@ -9,7 +10,6 @@ import dev.polyqueue.engine.topic.PushChange.End;
 import dev.polyqueue.engine.topic.PushChange.Postpone;
 import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;

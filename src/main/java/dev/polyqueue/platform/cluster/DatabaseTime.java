@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.cluster;
 
-import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

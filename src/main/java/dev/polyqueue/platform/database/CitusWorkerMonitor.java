@@ -1,11 +1,11 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.platform.database.citus.CitusRepository;
-import dev.polyqueue.platform.database.citus.CitusSetup;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
+import dev.polyqueue.platform.database.citus.CitusSetup;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.citus.AnyNode;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.transaction.Batch;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.DiskSpace;
-import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.engine.transaction.TransactionRetry;

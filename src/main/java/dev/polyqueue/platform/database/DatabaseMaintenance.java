@@ -1,9 +1,9 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.platform.database.citus.CitusRepository;
+import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.DiskSpace;
-import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
 import java.util.List;
 import java.util.Locale;

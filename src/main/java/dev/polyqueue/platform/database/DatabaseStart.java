@@ -85,7 +85,10 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
         try (Connection connection = database.connect()) {
             version = connection.getMetaData().getDatabaseMajorVersion();
             hasCitus = CitusSetup.isInstalled(connection);
-            CitusSetup.findMistake(database.display(), connection, nodes,
+            CitusSetup.findMistake(
+                            database.display(),
+                            connection,
+                            nodes,
                             (node, timeout) -> database.at(List.of(node)).connect(Database.APPLICATION_NAME, timeout))
                     .ifPresent(mistake -> {
                         throw new DatabaseSetupException(mistake);

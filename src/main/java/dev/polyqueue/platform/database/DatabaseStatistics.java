@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.platform.database.citus.CitusSetup;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.polyqueue.engine.transaction.Outage;
+import dev.polyqueue.platform.database.citus.CitusSetup;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.nio.file.Path;
 import java.sql.Connection;

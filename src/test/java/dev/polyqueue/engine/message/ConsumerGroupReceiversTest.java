@@ -54,8 +54,8 @@ class ConsumerGroupReceiversTest {
     private final QueueCache queues = new QueueCache(queueStore);
     private final Receivers receivers =
             new Receivers(store, store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {});
-    private final MessageService messages =
-            new MessageService(store, store, receivers, List.of(), queues, clocks, new MessageObserver() {}, Runnable::run);
+    private final MessageService messages = new MessageService(
+            store, store, receivers, List.of(), queues, clocks, new MessageObserver() {}, Runnable::run);
     private final Queue queue = queue(1, PlainQueue.SETTINGS, consumerGroup(GROUP));
 
     @Nested

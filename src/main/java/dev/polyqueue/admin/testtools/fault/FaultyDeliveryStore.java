@@ -3,23 +3,17 @@ package dev.polyqueue.admin.testtools.fault;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.StoreUnavailableException;
-import dev.polyqueue.engine.message.Attempt;
-import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
-import dev.polyqueue.engine.message.JointWrite;
-import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.DeliveryStore;
+import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.message.RoutedMessage;
-import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -70,10 +64,10 @@ final class FaultyDeliveryStore implements DeliveryStore {
         }
         ClaimRequest request = claim.request();
         if (request != null) {
-            claim(claim, request).whenComplete((shares, failure) -> {
-                if (shares != null) {
-                    claim.committed(shares);
-                    claim.claimed(shares);
+            claim(claim, request).whenComplete((deliveriesByReceiver, failure) -> {
+                if (deliveriesByReceiver != null) {
+                    claim.committed(deliveriesByReceiver);
+                    claim.claimed(deliveriesByReceiver);
                 } else {
                     claim.failed(
                             EngineException.causeOf(failure) instanceof EngineException known
@@ -87,23 +81,23 @@ final class FaultyDeliveryStore implements DeliveryStore {
     private CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
         List<Delivery> again = duplicates.take(request);
         return again.isEmpty()
-                ? late.claim(claim, request).thenApply(shares -> repeat(shares, request))
+                ? late.claim(claim, request).thenApply(deliveriesByReceiver -> repeat(deliveriesByReceiver, request))
                 : CompletableFuture.completedFuture(List.of(again));
     }
 
     /**
      * Records duplicates of the claimed messages if a fault hits. Must be called before anyone can delete the messages.
      */
-    private List<List<Delivery>> repeat(List<List<Delivery>> shares, ClaimRequest request) {
-        for (List<Delivery> share : shares) {
-            Fault fault = share.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
+    private List<List<Delivery>> repeat(List<List<Delivery>> deliveriesByReceiver, ClaimRequest request) {
+        for (List<Delivery> deliveries : deliveriesByReceiver) {
+            Fault fault = deliveries.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
             if (fault != null) {
-                duplicates.add(fault, request.queue().account(), share);
-                faults.delivered(fault, share);
+                duplicates.add(fault, request.queue().account(), deliveries);
+                faults.delivered(fault, deliveries);
                 wake(request.consumerGroup().id(), fault.delay());
             }
         }
-        return shares;
+        return deliveriesByReceiver;
     }
 
     /** Wakes the waiting receivers after a delay, so that they get the messages that were held back. */

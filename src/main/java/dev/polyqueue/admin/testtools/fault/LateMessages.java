@@ -57,7 +57,7 @@ final class LateMessages {
     }
 
     /** A claim whose result comes to this class instead of going straight to the receivers. */
-    private record Part(Claim whole, ClaimRequest request, CompletableFuture<List<List<Delivery>>> shares)
+    private record Part(Claim whole, ClaimRequest request, CompletableFuture<List<List<Delivery>>> deliveriesByReceiver)
             implements Claim {
 
         @Override
@@ -76,12 +76,12 @@ final class LateMessages {
 
         @Override
         public void claimed(List<List<Delivery>> claimed) {
-            shares.complete(claimed);
+            deliveriesByReceiver.complete(claimed);
         }
 
         @Override
         public void failed(RuntimeException failure) {
-            shares.completeExceptionally(failure);
+            deliveriesByReceiver.completeExceptionally(failure);
         }
 
         @Override
@@ -135,20 +135,21 @@ final class LateMessages {
     }
 
     private CompletableFuture<List<List<Delivery>>> claimNow(Claim claim, ClaimRequest request) {
-        CompletableFuture<List<List<Delivery>>> shares = new CompletableFuture<>();
-        store.claim(new Part(claim, request, shares));
-        return shares;
+        CompletableFuture<List<List<Delivery>>> deliveriesByReceiver = new CompletableFuture<>();
+        store.claim(new Part(claim, request, deliveriesByReceiver));
+        return deliveriesByReceiver;
     }
 
     private CompletableFuture<List<List<Delivery>>> reorder(Claim claim, ClaimRequest request) {
-        return claimNow(claim, first(request)).thenCompose(shares -> {
-            if (shares.isEmpty()) {
-                return CompletableFuture.completedFuture(shares); // the claim stopped early; the next one continues
+        return claimNow(claim, first(request)).thenCompose(deliveriesByReceiver -> {
+            if (deliveriesByReceiver.isEmpty()) {
+                return CompletableFuture.completedFuture(
+                        deliveriesByReceiver); // the claim stopped early; the next one continues
             }
-            if (isEmpty(shares)) {
+            if (isEmpty(deliveriesByReceiver)) {
                 return CompletableFuture.completedFuture(Collections.nCopies(request.limits().length, List.of()));
             }
-            Delivery first = shares.get(0).get(0);
+            Delivery first = deliveriesByReceiver.get(0).get(0);
             Fault fault = faults.hit(Effect.REORDER, request.queue());
             if (fault == null) {
                 return deliver(first, claim, request);
@@ -167,9 +168,9 @@ final class LateMessages {
         });
     }
 
-    private List<List<Delivery>> overtake(Fault fault, List<List<Delivery>> shares) {
-        faults.delivered(fault, shares.isEmpty() ? List.of() : shares.get(0));
-        return shares;
+    private List<List<Delivery>> overtake(Fault fault, List<List<Delivery>> deliveriesByReceiver) {
+        faults.delivered(fault, deliveriesByReceiver.isEmpty() ? List.of() : deliveriesByReceiver.get(0));
+        return deliveriesByReceiver;
     }
 
     private static ClaimRequest first(ClaimRequest request) {
@@ -184,8 +185,8 @@ final class LateMessages {
                 request.visibleSince());
     }
 
-    private static boolean isEmpty(List<List<Delivery>> shares) {
-        return shares.stream().allMatch(List::isEmpty);
+    private static boolean isEmpty(List<List<Delivery>> deliveriesByReceiver) {
+        return deliveriesByReceiver.stream().allMatch(List::isEmpty);
     }
 
     /**
@@ -194,10 +195,11 @@ final class LateMessages {
      */
     private CompletableFuture<List<List<Delivery>>> claimNext(Claim claim, ClaimRequest request, long since) {
         return claimNow(claim, request)
-                .thenCompose(shares -> !isEmpty(shares) || System.nanoTime() - since >= MAX_WAIT.toNanos()
-                        ? CompletableFuture.completedFuture(shares)
-                        : CompletableFuture.supplyAsync(() -> claimNext(claim, request.since(0), since), SOON)
-                                .thenCompose(next -> next));
+                .thenCompose(deliveriesByReceiver ->
+                        !isEmpty(deliveriesByReceiver) || System.nanoTime() - since >= MAX_WAIT.toNanos()
+                                ? CompletableFuture.completedFuture(deliveriesByReceiver)
+                                : CompletableFuture.supplyAsync(() -> claimNext(claim, request.since(0), since), SOON)
+                                        .thenCompose(next -> next));
     }
 
     private Late hold(Delivery delivery, Duration delay) {

@@ -1,6 +1,5 @@
 package dev.polyqueue.api.mns.message;
 
-import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.MnsSettings;
@@ -17,6 +16,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
@@ -50,7 +50,8 @@ class MnsMessageService {
 
     MnsMessageService(
             QueueService queues,
-            MessageService messages, MessageQueryService queries,
+            MessageService messages,
+            MessageQueryService queries,
             Receipts receipts,
             RequestReader requests,
             MnsSettings settings) {
@@ -177,12 +178,14 @@ class MnsMessageService {
 
     /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */
     CompletableFuture<List<PeekedMessage>> peek(Queue queue, int limit) {
-        return messages.deadLetterExhausted(queue, queue.primary()).thenCompose(moved -> queries.peek(queue, queue.primary(), limit)).thenApply(found -> {
-            if (found.isEmpty()) {
-                throw MnsErrors.noMessage();
-            }
-            return found.stream().map(PeekedMessage::of).toList();
-        });
+        return messages.deadLetterExhausted(queue, queue.primary())
+                .thenCompose(moved -> queries.peek(queue, queue.primary(), limit))
+                .thenApply(found -> {
+                    if (found.isEmpty()) {
+                        throw MnsErrors.noMessage();
+                    }
+                    return found.stream().map(PeekedMessage::of).toList();
+                });
     }
 
     CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(Queue queue, String handle, Duration timeout) {

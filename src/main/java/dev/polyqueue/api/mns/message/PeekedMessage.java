@@ -1,10 +1,10 @@
 package dev.polyqueue.api.mns.message;
 
-import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.api.mns.Digest;
 import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.xml.XmlRoot;
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.search.FoundMessage;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 

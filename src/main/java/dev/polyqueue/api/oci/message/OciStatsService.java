@@ -1,6 +1,5 @@
 package dev.polyqueue.api.oci.message;
 
-import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
@@ -8,6 +7,7 @@ import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.polyqueue.engine.message.batch;
 import java.util.function.Function;
 
 /**
- * A request whose statements are its own, and that shares only the commit with others.
+ * A job that runs its own statements, and shares only the commit with other jobs.
  *
  * @param <T> the result
  */

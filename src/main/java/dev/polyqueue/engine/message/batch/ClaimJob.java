@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Claims messages for the receivers of a consumer group. */
 final class ClaimJob extends MessageJob<ClaimResult> {
 
-    /** A claim costs about as much as so many rows. */
+    /** A claim costs about as much as writing this many rows. */
     private static final int WEIGHT = 16;
 
     private final Claim claim;
@@ -23,7 +23,7 @@ final class ClaimJob extends MessageJob<ClaimResult> {
     private boolean asked;
     private @Nullable ClaimRequest request;
 
-    /** The dead letters that were moved before the claim in the current attempt; null if it moves its own. */
+    /** The MNS dead letters that were moved before the claim in the current attempt; null for other queues. */
     @Nullable
     MovedDeadLetters movedBefore;
 
@@ -46,7 +46,9 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         return job;
     }
 
-    /** What the receivers wanted when the job first ran; null if nothing. */
+    /**
+     * Returns the receivers' request, or null if all have left. They are asked only once, even if the job is repeated.
+     */
     @Nullable
     ClaimRequest request() {
         if (!asked) {
@@ -56,12 +58,12 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         return request;
     }
 
-    /** The request, which is known not to be null. */
-    ClaimRequest wanted() {
+    /** Returns the request, once it is known not to be null. */
+    ClaimRequest requiredRequest() {
         return Objects.requireNonNull(request);
     }
 
-    /** Sets the result, and keeps memory for its messages until the receivers have got them. */
+    /** Sets the result, and reserves memory for its messages until the receivers have them. */
     void claimed(ClaimResult result, MemoryBudget memory) {
         hold(memory.reserve(result.bytes()));
         setResult(movedBefore == null ? result : result.afterMoving(movedBefore.ids()));
@@ -85,23 +87,23 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         } else if (request != null && target != null && !ids.isEmpty()) {
             observer.deadLettered(request.queue(), request.consumerGroup(), target, ids, ids);
         }
-        if (!result.shares().isEmpty()) {
-            claim.committed(result.shares());
+        if (!result.deliveriesByReceiver().isEmpty()) {
+            claim.committed(result.deliveriesByReceiver());
         }
     }
 
-    /** Ends the claim with what the job has got. */
+    /** Ends the claim by handing the messages to the receivers. */
     void deliver(ClaimResult result) {
         if (request != null) {
             if (!result.deadLettered().isEmpty()) {
                 claim.deadLettered();
             }
-            claim.claimed(result.shares());
+            claim.claimed(result.deliveriesByReceiver());
         }
     }
 
-    /** Ends the claim with a failure, unless it is over because nobody wanted anything. */
-    void abandon(RuntimeException failure) {
+    /** Ends the claim with a failure, unless it has already ended because all receivers had left. */
+    void failReceivers(RuntimeException failure) {
         if (!asked || request != null) {
             claim.failed(failure);
         }

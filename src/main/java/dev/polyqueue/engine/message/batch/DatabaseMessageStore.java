@@ -1,25 +1,13 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.message.DeliveryStore;
-import org.springframework.beans.factory.annotation.Value;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Executor;
-import io.micrometer.core.instrument.binder.MeterBinder;
-import io.micrometer.core.instrument.MeterRegistry;
-import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.BatchExecutor;
-import dev.polyqueue.engine.message.standard.StandardMessages;
-import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
-import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -36,14 +24,20 @@ import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.message.fifo.ReceiveAttempts;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
+import dev.polyqueue.engine.message.standard.StandardMessages;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
@@ -55,13 +49,11 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseMessageStore.class);
 
-    /** A claim waits a little for responses to be read, before its receivers are throttled. */
+    /** How often a claim is tried while unread responses fill the memory budget. Then its receivers are throttled. */
     private static final int MEMORY_ATTEMPTS = 100;
 
     private static final Executor MEMORY_PAUSE =
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
-
-
 
     private static final int MAX_DEAD_LETTERS_PER_STEP = 1_000;
 
@@ -78,7 +70,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final Clocks clocks;
 
     DatabaseMessageStore(
-            BatchExecutor<MessageJob<?>> writer, StandardMessages standard,
+            BatchExecutor<MessageJob<?>> writer,
+            StandardMessages standard,
             MessageQueryService queries,
             ReceiveAttempts attempts,
             DeliveryRepository deliveries,
@@ -111,7 +104,9 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         return memory.whileReserved(job.memory(), () -> submit(job));
     }
 
-    /** Before a claim on a dead-letter group, or on a dead-letter queue of MNS, moves the messages there that are due. */
+    /**
+     * Before a claim on a dead-letter group, or on an MNS queue, moves the dead letters that are due to arrive there.
+     */
     @Override
     public void claim(Claim claim) {
         ConsumerGroup consumerGroup = claim.consumerGroup();
@@ -146,13 +141,13 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         job.future()
                 .handle((result, failure) -> {
                     if (failure != null) {
-                        job.abandon((RuntimeException) failure);
+                        job.failReceivers((RuntimeException) failure);
                     } else if (!job.lacksMemory(result)) {
                         job.deliver(result);
                     } else if (attemptsLeft > 1) {
                         MEMORY_PAUSE.execute(() -> submitClaim(job.again(), attemptsLeft - 1));
                     } else {
-                        job.abandon(new OverloadedException());
+                        job.failReceivers(new OverloadedException());
                     }
                     return true;
                 })
@@ -164,7 +159,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<Attempt> repeat(
+    public CompletableFuture<Attempt> repeatAttempt(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, long timeoutMillis) {
         return submit(new CallbackJob<Attempt>(
                 queue.id(),
@@ -178,7 +173,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<Boolean> remember(
+    public CompletableFuture<Boolean> rememberAttempt(
             Queue queue, ConsumerGroup consumerGroup, String attemptId, List<Receipt> receipts) {
         return submit(new CallbackJob<>(queue.id(), job -> {
             attempts.remember(queue.id(), consumerGroup.id(), attemptId, receipts, clocks.now(queue.account()));

@@ -1,18 +1,17 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.transaction.BatchExecutor;
+import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.deadletter.DeadLetterMover;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
-import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Pacing;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Moves the dead letters of dialects with {@link Dialect#deadLettersOnTimeout} although nobody receives from their queue: twice a second,
- * and before anybody looks at that queue or at its target. The moves are jobs of the writer, so whoever asks waits for one that has begun.
+ * Moves MNS dead letters, which are due when their last visibility timeout ends even if nobody receives from their
+ * queue. It runs twice a second, and before anybody looks at the source or the target. The moves are jobs of the
+ * writer, so a caller also waits for a move that is already running.
  */
 @Component
 class DueDeadLetters {
@@ -47,7 +47,7 @@ class DueDeadLetters {
 
     private volatile @Nullable Routes known;
 
-    /** @param receivers asked when there are some, because they need the store that needs this */
+    /** @param receivers looked up lazily, because they depend on the store, which depends on this class */
     DueDeadLetters(
             DeadLetterMover mover,
             BatchExecutor<MessageJob<?>> writer,
@@ -86,15 +86,15 @@ class DueDeadLetters {
         return queue.key().dialect().deadLettersOnTimeout() ? move(route -> route.touches(queue.key()), true) : NONE;
     }
 
-    /** Moves enough of the dead letters that are due to arrive in a queue for a receive; completes with their number. */
+    /** Moves enough due dead letters into a queue for one receive; completes with their number. */
     CompletableFuture<Integer> moveSomeTo(Queue queue) {
         return move(route -> route.target().queue().key().equals(queue.key()), false);
     }
 
     /**
-     * Needs no database if no queue has changed, and none of the routes is wanted.
+     * Moves the due dead letters of the wanted routes. If there are no such routes, the cache usually answers alone.
      *
-     * @param untilDone false for one step on each route
+     * @param untilDone false for only one step on each route
      */
     private CompletableFuture<Integer> move(Predicate<DeadLetterRoute> wanted, boolean untilDone) {
         return routes().thenCompose(all -> {
@@ -124,18 +124,17 @@ class DueDeadLetters {
         long startedAt = clocks.now(account);
         DeadLetterJob job = new DeadLetterJob(route, () -> mover.moveSome(route, clocks.now(account)), observer);
         writer.submit(job);
-        return job.future()
-                .thenCompose(moved -> {
-                    if (moved.ids().isEmpty()) {
-                        return CompletableFuture.completedFuture(before);
-                    }
-                    receivers.getObject().wake(route.target().consumerGroupId(), startedAt);
-                    if (route.source().isFifo()) { // the next message of the group is free
-                        receivers.getObject().wake(route.source().primary().id(), startedAt);
-                    }
-                    int total = before + moved.ids().size();
-                    return untilDone ? moveOn(route, total, true) : CompletableFuture.completedFuture(total);
-                });
+        return job.future().thenCompose(moved -> {
+            if (moved.ids().isEmpty()) {
+                return CompletableFuture.completedFuture(before);
+            }
+            receivers.getObject().wake(route.target().consumerGroupId(), startedAt);
+            if (route.source().isFifo()) { // the next message of the group is free
+                receivers.getObject().wake(route.source().primary().id(), startedAt);
+            }
+            int total = before + moved.ids().size();
+            return untilDone ? moveOn(route, total, true) : CompletableFuture.completedFuture(total);
+        });
     }
 
     private CompletableFuture<List<DeadLetterRoute>> routes() {
@@ -149,7 +148,7 @@ class DueDeadLetters {
         long changes = queues.changes();
         Routes loaded = known;
         if (loaded != null && loaded.changes == changes) {
-            return loaded.all; // by a request that has waited before this one
+            return loaded.all; // an earlier request has just loaded them
         }
         List<DeadLetterRoute> routes = new ArrayList<>();
         for (Queue source : loader.withDeadLettersOnTimeout()) {

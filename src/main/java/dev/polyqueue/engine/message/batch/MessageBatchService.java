@@ -42,7 +42,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Service
 class MessageBatchService {
 
-    /** The driver copies the parameters of a statement. Only a send to very many queues is larger than this. */
+    /** Bounds one statement, because the driver copies its parameters. Only a send to very many queues exceeds this. */
     private static final long MAX_STATEMENT_BYTES = 4 << 20;
 
     private final StandardMessages standard;
@@ -74,9 +74,11 @@ class MessageBatchService {
     }
 
     /**
-     * Runs the jobs and sets their results. Joint writes come first. Sends share their statements, and so do changes of visibility and deletions,
-     * in this order. Claims come last, so they find what the others have made visible,
-     * and the transaction waits for no lock while it holds theirs. The claims of receivers that the batch has woken join it.
+     * Runs the jobs and sets their results, in this order: joint writes, sends, visibility changes, deletions, claims.
+     * Jobs of one kind share their statements.
+     *
+     * <p>Claims come last, so that they find what the batch has made visible, and so that the transaction waits for no
+     * lock while it holds theirs. The claims of receivers that this batch has woken still join it.
      */
     @Transactional
     void execute(Batch<MessageJob<?>> batch) {
@@ -86,8 +88,8 @@ class MessageBatchService {
         List<DeadLetterJob> moves = batch.jobs(DeadLetterJob.class);
         commitOrder.afterCommit(() -> Stream.of(
                         sends,
-                        only(settles, job -> !job.deletes()),
-                        only(settles, SettleJob::deletes),
+                        filter(settles, job -> !job.deletes()),
+                        filter(settles, SettleJob::deletes),
                         moves,
                         batch.jobs(ClaimJob.class))
                 .flatMap(List::stream)
@@ -110,14 +112,14 @@ class MessageBatchService {
         Collection<Queue> queues = queues(accepted);
         List<RoutedMessage> messages = messages(accepted);
         Iterator<SentMessage> toStandard = writeStandard(
-                        only(queues, queue -> !queue.isFifo()),
-                        only(messages, message -> !message.queue().isFifo()),
-                        only(settles, job -> !job.isFifo()))
+                        filter(queues, queue -> !queue.isFifo()),
+                        filter(messages, message -> !message.queue().isFifo()),
+                        filter(settles, job -> !job.isFifo()))
                 .iterator();
         Iterator<SentMessage> toFifo = writeFifo(
-                        only(queues, Queue::isFifo),
-                        only(messages, message -> message.queue().isFifo()),
-                        only(settles, SettleJob::isFifo))
+                        filter(queues, Queue::isFifo),
+                        filter(messages, message -> message.queue().isFifo()),
+                        filter(settles, SettleJob::isFifo))
                 .iterator();
         for (SendJob job : sends) {
             List<SentMessage> sent = new ArrayList<>(job.messages.size());
@@ -141,13 +143,13 @@ class MessageBatchService {
         }
         Set<JointWrite<?>> refused = JointWrite.writeAll(writes);
         sends.forEach(job -> job.refused = refused.contains(job.joint));
-        return only(sends, job -> !job.refused);
+        return filter(sends, job -> !job.refused);
     }
 
     private List<SentMessage> writeStandard(List<Queue> queues, List<RoutedMessage> messages, List<SettleJob> settles) {
         Times times = clocks.times();
         List<SentMessage> sent =
-                queues.isEmpty() ? List.of() : inParts(messages, part -> standard.send(queues, part, times));
+                queues.isEmpty() ? List.of() : inChunks(messages, chunk -> standard.send(queues, chunk, times));
         if (!settles.isEmpty()) {
             distribute(standard.settle(settlements(settles, times)), settles);
         }
@@ -161,15 +163,18 @@ class MessageBatchService {
                 settles.stream().flatMap(job -> job.receipts.stream()).toList());
         Times times = clocks.times();
         List<SentMessage> sent =
-                messages.isEmpty() ? List.of() : inParts(messages, part -> fifo.send(locks, part, times));
+                messages.isEmpty() ? List.of() : inChunks(messages, chunk -> fifo.send(locks, chunk, times));
         if (!settles.isEmpty()) {
             distribute(fifo.settle(settlements(settles, times)), settles);
         }
         return sent;
     }
 
-    /** Sends at least once, because a send without messages still checks its queues. */
-    private static List<SentMessage> inParts(
+    /**
+     * Sends the messages in chunks of bounded size. There is always one chunk, because a send without messages still
+     * checks its queues.
+     */
+    private static List<SentMessage> inChunks(
             List<RoutedMessage> messages, Function<List<RoutedMessage>, List<SentMessage>> send) {
         List<SentMessage> sent = new ArrayList<>(messages.size());
         int from = 0;
@@ -200,17 +205,18 @@ class MessageBatchService {
             return;
         }
         Times times = clocks.times();
-        wanted.forEach(job -> job.movedBefore = moveDueDeadLetters(job.wanted(), times));
+        wanted.forEach(job -> job.movedBefore = moveDueDeadLetters(job.requiredRequest(), times));
         try (Reservation readable = memory.reserveForClaims()) {
             ClaimBudget budget = new ClaimBudget(readable.bytes());
             List<ClaimJob> onStandard =
-                    only(wanted, job -> !job.wanted().queue().isFifo());
+                    filter(wanted, job -> !job.requiredRequest().queue().isFifo());
             Iterator<ClaimResult> results = standard.claim(
-                            onStandard.stream().map(ClaimJob::wanted).toList(), times, budget)
+                            onStandard.stream().map(ClaimJob::requiredRequest).toList(), times, budget)
                     .iterator();
             onStandard.forEach(job -> job.claimed(results.next(), memory));
-            for (ClaimJob job : only(wanted, each -> each.wanted().queue().isFifo())) {
-                ClaimRequest request = job.wanted();
+            for (ClaimJob job :
+                    filter(wanted, each -> each.requiredRequest().queue().isFifo())) {
+                ClaimRequest request = job.requiredRequest();
                 ClaimResult result =
                         fifo.claim(request, clocks.now(request.queue().account()), budget.left());
                 budget.spend(result.bytes());
@@ -219,7 +225,9 @@ class MessageBatchService {
         }
     }
 
-    /** Returns null if the queue has no dead letters that move when their visibility timeout ends. */
+    /**
+     * Moves the due dead letters of an MNS queue. Returns null for other queues, and if there is no dead-letter queue.
+     */
     private @Nullable MovedDeadLetters moveDueDeadLetters(ClaimRequest request, Times times) {
         DeadLetterTarget target = request.queue().key().dialect().deadLettersOnTimeout()
                 ? request.deadLetters().get()
@@ -231,11 +239,11 @@ class MessageBatchService {
                         times.of(request.queue().account()));
     }
 
-    private static <J> List<J> only(Collection<J> all, Predicate<J> condition) {
+    private static <J> List<J> filter(Collection<J> all, Predicate<J> condition) {
         return all.stream().filter(condition).toList();
     }
 
-    /** Each version of each queue once. */
+    /** Returns each queue object once. Different versions of the same queue all stay, since each must be checked. */
     private static Collection<Queue> queues(List<SendJob> sends) {
         Set<Queue> queues = Collections.newSetFromMap(new IdentityHashMap<>());
         sends.forEach(job -> queues.addAll(job.queues));

@@ -17,10 +17,13 @@ abstract class MessageJob<T> extends Job<T> {
         super(queueId);
     }
 
-    /** Reports the result to whoever observes messages. Called after the commit, in the order of commits. */
+    /** Reports the result to observers. Called after the commit, in commit order. */
     void report() {}
 
-    /** Keeps memory for the messages that it reads, in place of what it had, until the caller has got them. Returns the bytes. */
+    /**
+     * Holds a memory reservation until the caller has the messages, and releases any earlier one. Returns its size in
+     * bytes.
+     */
     final long hold(Reservation reservation) {
         afterAttempt();
         memory = reservation;

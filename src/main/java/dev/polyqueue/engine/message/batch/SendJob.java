@@ -50,7 +50,7 @@ final class SendJob extends MessageJob<List<SentMessage>> {
         this.memory = held;
     }
 
-    /** The bytes that it holds. A message for several queues counts once if they get the same body. */
+    /** The bytes that the job holds in memory. A body that goes to several queues counts once. */
     long memory() {
         return memory;
     }

@@ -44,7 +44,7 @@ final class SettleJob extends MessageJob<List<Settled>> {
         return timeoutsMillis == null;
     }
 
-    /** What to do at the time of the transaction. */
+    /** Returns the settlements, at the current time of the queue's account. */
     Stream<Settlement> settlements(Times times) {
         long now = times.of(queue.account());
         return IntStream.range(0, receipts.size())

@@ -6,8 +6,9 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 
 /**
- * What a message becomes on its way to a dead-letter queue and back. A dialect with {@link Dialect#deadLettersOnTimeout} needs one. The
- * two queues may be of different kinds, and no message may be refused.
+ * Converts a message on its way to a dead-letter queue and back. Each provider with
+ * {@link Dialect#deadLettersOnTimeout} needs an implementation. The two queues may be of different kinds, and no
+ * message may be refused.
  */
 public interface DeadLetterFormat {
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.deadletter;
 
+import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -21,7 +22,6 @@ import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
-import dev.polyqueue.engine.citus.Shard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,13 +31,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Moves the dead letters of dialects with {@link Dialect#deadLettersOnTimeout}, in a transaction of the caller. */
+/** Moves the dead letters of providers with {@link Dialect#deadLettersOnTimeout}, in the caller's transaction. */
 @Component
 public class DeadLetterMover {
 
     private static final int MAX_PER_STEP = 64;
 
-    /** As many as a claim on a FIFO queue looks at. */
+    /** The number of message groups that a claim on a FIFO queue looks at. */
     private static final int MESSAGE_GROUPS_OF_A_CLAIM = 256;
 
     private final DeadLetterRepository repository;
@@ -70,7 +70,10 @@ public class DeadLetterMover {
         return repository.withDue(routes, times);
     }
 
-    /** Moves some of the dead letters that are due. It waits for no lock, and moves none while another transaction has the target. */
+    /**
+     * Moves some of the dead letters that are due. It never waits: while another transaction has locked the target, it
+     * moves none.
+     */
     public MovedDeadLetters moveSome(DeadLetterRoute route, long now) {
         return move(route, now, Integer.MAX_VALUE);
     }
@@ -125,76 +128,78 @@ public class DeadLetterMover {
     /** Adds all messages or none. */
     private MovedDeadLetters addToTarget(DeadLetterRoute route, List<Message> messages, long now) {
         DeadLetterTarget target = route.target();
-        List<Arrival> arrivals = new ArrayList<>();
+        List<IncomingMessage> incoming = new ArrayList<>();
         for (Message message : messages) {
             NewMessage deadLetter = format(target.queue()).deadLetter(message, route.source(), target.queue());
-            arrivals.add(new Arrival(target.queue(), deadLetter, ids.next(), message.sentAt(), target.source()));
+            incoming.add(
+                    new IncomingMessage(target.queue(), deadLetter, ids.next(), message.sentAt(), target.source()));
         }
-        if (arrivals.isEmpty() || tryLock(target, arrivals) != LockResult.LOCKED) {
+        if (incoming.isEmpty() || tryLock(target, incoming) != LockResult.LOCKED) {
             return MovedDeadLetters.none(route);
         }
-        add(arrivals, now);
+        add(incoming, now);
         return new MovedDeadLetters(
                 route,
                 messages.stream().map(Message::id).toList(),
-                arrivals.stream().map(Arrival::id).toList());
+                incoming.stream().map(IncomingMessage::id).toList());
     }
 
-    private LockResult tryLock(DeadLetterTarget target, List<Arrival> arrivals) {
+    private LockResult tryLock(DeadLetterTarget target, List<IncomingMessage> incoming) {
         return target.queue().isFifo()
                 ? messageGroups.tryLock(
                         target,
-                        arrivals.stream()
-                                .map(arrival -> arrival.messageGroup().name())
+                        incoming.stream()
+                                .map(each -> each.messageGroup().name())
                                 .collect(Collectors.toSet()))
                 : standard.tryLock(target);
     }
 
     /**
-     * Adds messages that were taken out of a dead-letter queue to their destinations, as newly sent. The caller must keep these from
-     * being purged.
+     * Adds messages from a dead-letter queue to their destinations, as newly sent. The caller must have locked the
+     * destinations against a purge.
      */
     public List<Moved> redrive(List<Message> messages, Function<Message, Queue> destinations, long now) {
-        List<Arrival> arrivals = new ArrayList<>();
+        List<IncomingMessage> incoming = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
         for (Message message : messages) {
             Queue destination = destinations.apply(message);
             long id = ids.next();
-            arrivals.add(new Arrival(destination, format(destination).redriven(message, destination), id, now, null));
+            incoming.add(new IncomingMessage(
+                    destination, format(destination).redriven(message, destination), id, now, null));
             moved.add(new Moved(message.id(), id, destination));
         }
-        add(arrivals, now);
+        add(incoming, now);
         return moved;
     }
 
-    private void add(List<Arrival> arrivals, long now) {
-        List<Arrival> unordered = new ArrayList<>();
+    private void add(List<IncomingMessage> incoming, long now) {
+        List<IncomingMessage> unordered = new ArrayList<>();
         List<NewFifoDelivery> ordered = new ArrayList<>();
-        for (Arrival arrival : arrivals) {
-            if (arrival.queue().isFifo()) {
-                ordered.add(fifoRow(arrival, now));
+        for (IncomingMessage each : incoming) {
+            if (each.queue().isFifo()) {
+                ordered.add(fifoRow(each, now));
             } else {
-                unordered.add(arrival);
+                unordered.add(each);
             }
         }
         fifo.append(ordered);
         repository.insert(unordered, now);
     }
 
-    private static NewFifoDelivery fifoRow(Arrival arrival, long now) {
+    private static NewFifoDelivery fifoRow(IncomingMessage each, long now) {
         return new NewFifoDelivery(
-                arrival.messageGroup(),
+                each.messageGroup(),
                 "",
                 null,
                 now,
-                arrival.id(),
-                arrival.id(),
-                arrival.sentAt(),
+                each.id(),
+                each.id(),
+                each.sentAt(),
                 0,
                 0,
-                arrival.source(),
-                PackedAttributes.pack(arrival.message().attributes()),
-                arrival.message().body());
+                each.source(),
+                PackedAttributes.pack(each.message().attributes()),
+                each.message().body());
     }
 
     private DeadLetterFormat format(Queue queue) {

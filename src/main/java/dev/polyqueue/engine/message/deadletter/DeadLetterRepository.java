@@ -1,27 +1,27 @@
 package dev.polyqueue.engine.message.deadletter;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.citus.QueuePartition;
-import dev.polyqueue.engine.citus.Shard;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
- * Finds dead letters that are due: messages that were received as often as their queue allows, and whose last visibility timeout has
- * ended, before their retention period did. In standard queues, they must have a priority, see the index {@code delivery_received}.
+ * Finds MNS dead letters that are due. A message is due if it has reached the maximum receive count, and its last
+ * visibility timeout ended within its retention period. In standard queues, only messages with a priority are found,
+ * because the index {@code delivery_received} holds no others.
  */
 @Repository
 class DeadLetterRepository {
@@ -136,7 +136,7 @@ class DeadLetterRepository {
         this.distribution = distribution;
     }
 
-    /** The routes on which a dead letter is due. Of a FIFO queue, it may read all message groups that are ready. */
+    /** Returns the routes on which a dead letter is due. For a FIFO queue, this may read all ready message groups. */
     List<DeadLetterRoute> withDue(Shard<DeadLetterRoute> shard, Times times) {
         List<DeadLetterRoute> routes = shard.rows();
         return shard.sql(jdbc, ANY_DUE)
@@ -151,7 +151,7 @@ class DeadLetterRepository {
                 .list();
     }
 
-    /** Locks and reads dead letters of a standard queue that nobody else has locked, as many as fit into the bytes. */
+    /** Locks and reads as many due dead letters of a standard queue as fit into {@code maxBytes}. */
     List<DeliveryRow> lockDue(DeadLetterRoute route, long now, int limit, long maxBytes) {
         return on(route, LOCK_DUE, now)
                 .param("maxBytes", maxBytes)
@@ -161,9 +161,9 @@ class DeadLetterRepository {
     }
 
     /**
-     * Reads dead letters of a FIFO queue, as many as fit into the bytes, and locks their message groups.
+     * Reads as many due dead letters of a FIFO queue as fit into {@code maxBytes}, and locks their message groups.
      *
-     * @param lookAhead how many of the message groups to look at that have been ready for longest
+     * @param lookAhead the number of message groups to look at, starting with the one that has been ready for longest
      */
     List<FifoRow> lockDueHeads(DeadLetterRoute route, long now, int limit, long maxBytes, int lookAhead) {
         List<Head> heads = on(route, LOCK_DUE_GROUPS, now)
@@ -182,21 +182,21 @@ class DeadLetterRepository {
     }
 
     /** Adds messages to standard queues, where they are visible at once. */
-    void insert(List<Arrival> rows, long now) {
+    void insert(List<IncomingMessage> rows, long now) {
         distribution.split(rows, row -> row.queue().id()).forEach(part -> insert(part, now));
     }
 
-    private void insert(QueuePartition<Arrival> part, long now) {
-        List<Arrival> rows = part.rows();
+    private void insert(QueuePartition<IncomingMessage> part, long now) {
+        List<IncomingMessage> rows = part.rows();
         part.sql(jdbc, part.insert(INSERT))
                 .param("queueIds", longs(rows, row -> row.queue().id()))
                 .param(
                         "consumerGroupId",
                         ints(rows, row -> row.queue().primary().id()))
                 .param("bucket", ints(rows, row -> row.message().bucket()))
-                .param("id", longs(rows, Arrival::id))
-                .param("sentAt", longs(rows, Arrival::sentAt))
-                .param("source", texts(rows, Arrival::source))
+                .param("id", longs(rows, IncomingMessage::id))
+                .param("sentAt", longs(rows, IncomingMessage::sentAt))
+                .param("source", texts(rows, IncomingMessage::source))
                 .param(
                         "attributes",
                         bytes(rows, row -> PackedAttributes.pack(row.message().attributes())))

@@ -4,10 +4,10 @@ import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 
-/** A queue and where its dead letters go. */
+/** A source queue and its dead-letter target. */
 public record DeadLetterRoute(Queue source, DeadLetterTarget target) {
 
-    /** Whether it leads from or to a queue. */
+    /** Whether the queue is the source or the target. */
     public boolean touches(QueueKey queue) {
         return source.key().equals(queue) || target.queue().key().equals(queue);
     }

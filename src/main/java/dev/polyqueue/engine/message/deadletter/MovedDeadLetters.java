@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * Messages that were moved to a dead-letter queue.
  *
- * @param ids the IDs that they had
- * @param newIds those that they have now, in the same order
+ * @param ids their former IDs
+ * @param newIds their current IDs, in the same order
  */
 public record MovedDeadLetters(DeadLetterRoute route, List<Long> ids, List<Long> newIds) {
 
@@ -15,7 +15,7 @@ public record MovedDeadLetters(DeadLetterRoute route, List<Long> ids, List<Long>
         return new MovedDeadLetters(route, List.of(), List.of());
     }
 
-    /** To be called after the commit, in the order of commits. */
+    /** Reports the move. Must be called after the commit, in commit order. */
     public void report(MessageObserver observer) {
         if (!ids.isEmpty()) {
             observer.deadLettered(route.source(), route.source().primary(), route.target(), ids, newIds);

@@ -1,7 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
 import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
@@ -23,9 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One claim on a FIFO queue. Of each message group, the messages before the first hidden one can be claimed, all by the same receiver, or
- * in some dialects only the first. A receiver that wants more continues with the next message group. Messages in the way that have expired or were received too often are
- * deleted or moved to the dead-letter queue.
+ * One claim on a FIFO queue. From each message group, it takes the messages before the first hidden one, or in MNS only
+ * the first message. They all go to the same receiver, which continues with the next message group if it wants more. On
+ * the way, the claim deletes expired messages, and moves those that were received too often to the dead-letter queue.
  */
 final class FifoClaim {
 
@@ -72,7 +71,7 @@ final class FifoClaim {
                 onePerMessageGroup() ? 1 : Arrays.stream(request.limits()).max().orElseThrow();
         List<Head> heads = deliveries.heads(request, ready, perMessageGroup);
         if (heads.stream().anyMatch(head -> isExpired(head) || isExhausted(head) || isTooLarge(head))) {
-            // there may be many more
+            // There may be many more such messages, so look further.
             ready = messageGroups.lockReady(request, scan, now, MAX_MESSAGE_GROUPS);
             heads = deliveries.heads(request, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
         }
@@ -82,12 +81,12 @@ final class FifoClaim {
             deadLetter(plan.exhausted);
         }
         deliveries.delete(keys(plan.expired));
-        List<List<Delivery>> shares = claim(plan);
+        List<List<Delivery>> deliveriesByReceiver = claim(plan);
         messageGroups.updateHeads(plan.shortened, now);
-        while (!plan.stopped() && shares.size() < request.limits().length) {
-            shares.add(List.of());
+        while (!plan.stopped() && deliveriesByReceiver.size() < request.limits().length) {
+            deliveriesByReceiver.add(List.of());
         }
-        return new ClaimResult(shares, plan.bytes, ids(plan.expired), ids(plan.exhausted), target);
+        return new ClaimResult(deliveriesByReceiver, plan.bytes, ids(plan.expired), ids(plan.exhausted), target);
     }
 
     private void lockTarget(List<Head> heads) {
@@ -113,16 +112,17 @@ final class FifoClaim {
     }
 
     private List<List<Delivery>> claim(Plan plan) {
-        List<FifoKey> keys = keys(plan.shares.stream().flatMap(List::stream).toList());
+        List<FifoKey> keys =
+                keys(plan.deliveriesByReceiver.stream().flatMap(List::stream).toList());
         Map<Long, Delivery> claimed = new HashMap<>();
         pipeline.run(
                 messageGroups.settingHeads(plan.visited),
                 deliveries.claiming(keys, now, hiddenUntil, row -> claimed.put(row.id(), delivery(row))));
-        List<List<Delivery>> shares = new ArrayList<>();
-        plan.shares.forEach(share -> shares.add(share.stream()
+        List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
+        plan.deliveriesByReceiver.forEach(forReceiver -> deliveriesByReceiver.add(forReceiver.stream()
                 .map(head -> Objects.requireNonNull(claimed.get(head.id())))
                 .toList()));
-        return shares;
+        return deliveriesByReceiver;
     }
 
     private Delivery delivery(FifoRow row) {
@@ -153,19 +153,19 @@ final class FifoClaim {
         return heads.stream().map(Head::id).toList();
     }
 
-    /** What to do with the first messages of the locked message groups. */
+    /** Decides, without any statement, what happens to the first messages of the locked message groups. */
     private final class Plan {
 
-        /** The messages of each receiver that gets some. */
-        final List<List<Head>> shares = new ArrayList<>();
+        /** The messages for each receiver that gets any. */
+        final List<List<Head>> deliveriesByReceiver = new ArrayList<>();
 
         final List<Head> expired = new ArrayList<>();
         final List<Head> exhausted = new ArrayList<>();
 
-        /** The message groups that have had their turn, which puts them behind others that are ready. */
+        /** The new heads of the message groups that have had their turn, which puts them behind other ready groups. */
         final List<NewHead> visited = new ArrayList<>();
 
-        /** The message groups that lose messages, so that the first one must be looked up. */
+        /** The message groups that lose messages, so that their first message must be looked up again. */
         final List<MessageGroupKey> shortened = new ArrayList<>();
 
         long bytes;
@@ -176,38 +176,42 @@ final class FifoClaim {
             Map<String, List<Head>> byGroup = heads.stream()
                     .collect(Collectors.groupingBy(head -> head.key().messageGroup()));
             int[] limits = request.limits();
-            List<Head> share = new ArrayList<>();
-            for (int i = 0; i < ready.size() && shares.size() < limits.length && !full; i++) {
+            List<Head> forReceiver = new ArrayList<>();
+            for (int i = 0; i < ready.size() && deliveriesByReceiver.size() < limits.length && !full; i++) {
                 Ready group = ready.get(i);
-                visit(group, byGroup.getOrDefault(group.group().name(), List.of()), share, limits[shares.size()]);
-                if (share.size() == limits[shares.size()]) {
-                    shares.add(share);
-                    share = new ArrayList<>();
+                visit(
+                        group,
+                        byGroup.getOrDefault(group.group().name(), List.of()),
+                        forReceiver,
+                        limits[deliveriesByReceiver.size()]);
+                if (forReceiver.size() == limits[deliveriesByReceiver.size()]) {
+                    deliveriesByReceiver.add(forReceiver);
+                    forReceiver = new ArrayList<>();
                 }
             }
-            if (!share.isEmpty()) {
-                shares.add(share);
+            if (!forReceiver.isEmpty()) {
+                deliveriesByReceiver.add(forReceiver);
             }
         }
 
-        private void visit(Ready group, List<Head> heads, List<Head> share, int limit) {
-            int taken = share.size();
+        private void visit(Ready group, List<Head> heads, List<Head> forReceiver, int limit) {
+            int taken = forReceiver.size();
             int removed = expired.size() + exhausted.size();
-            take(heads, share, limit);
+            take(heads, forReceiver, limit);
             if (heads.isEmpty() || expired.size() + exhausted.size() > removed) {
                 shortened.add(group.group());
             }
             if (!heads.isEmpty()) {
                 Head first = heads.get(0);
-                long readyAt = share.size() > taken ? hiddenUntil : Math.max(now, first.visibleAt());
+                long readyAt = forReceiver.size() > taken ? hiddenUntil : Math.max(now, first.visibleAt());
                 long lastSeen = heads.get(heads.size() - 1).key().sequence();
                 visited.add(new NewHead(
                         group.group(), group.version(), readyAt, first.key().sequence(), lastSeen));
             }
         }
 
-        private void take(List<Head> group, List<Head> share, int limit) {
-            for (int i = 0; i < group.size() && share.size() < limit && !full; i++) {
+        private void take(List<Head> group, List<Head> forReceiver, int limit) {
+            for (int i = 0; i < group.size() && forReceiver.size() < limit && !full; i++) {
                 Head head = group.get(i);
                 // A dead letter passes through memory, so it stays until the budget has room for it.
                 if (isExpired(head) || isExhausted(head) && !targetBusy && removedBytes + head.bytes() <= maxBytes) {
@@ -219,7 +223,7 @@ final class FifoClaim {
                 } else if (bytes + head.bytes() > maxBytes) {
                     full = true;
                 } else {
-                    share.add(head);
+                    forReceiver.add(head);
                     bytes += head.bytes();
                     if (onePerMessageGroup()) {
                         return;
@@ -228,7 +232,7 @@ final class FifoClaim {
             }
         }
 
-        /** Whether more messages may be visible for the receivers that get none. */
+        /** Whether the claim stops early, so that receivers without messages must be left to the next claim. */
         boolean stopped() {
             return full || !expired.isEmpty() || !exhausted.isEmpty();
         }

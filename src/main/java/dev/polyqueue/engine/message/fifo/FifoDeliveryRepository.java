@@ -1,13 +1,14 @@
 package dev.polyqueue.engine.message.fifo;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settlement;
@@ -16,8 +17,6 @@ import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import dev.polyqueue.engine.sql.BoundStatement;
 import dev.polyqueue.engine.sql.Pipeline;
-import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.citus.QueuePartition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -35,8 +34,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /**
- * The statements that change the messages of FIFO queues, for several queues at once. Their message groups must be locked before.
- * Appending sets their heads, and after any other change the caller must, see {@link MessageGroupRepository}.
+ * The statements that change the messages of FIFO queues. Their message groups must be locked first. Appending updates
+ * the groups' rows; after any other change the caller must do that, see {@link MessageGroupRepository}.
  */
 @Repository
 public class FifoDeliveryRepository {
@@ -50,7 +49,7 @@ public class FifoDeliveryRepository {
      * Takes deduplication IDs, and returns the messages that got theirs. An ID is free if it has no row, or if its row
      * has expired but was not removed yet. A message that is missing from the result is a duplicate.
      */
-    private static final String ADMIT = """
+    private static final String TAKE_DEDUPLICATION_IDS = """
             INSERT INTO fifo_deduplication AS taken
               (queue_id, consumer_group_id, scope, deduplication, id, sequence, expires_at)
             VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:scope::text[]), unnest(:deduplication::text[]),
@@ -168,15 +167,15 @@ public class FifoDeliveryRepository {
     /**
      * One of the first messages of a message group.
      *
-     * @param receives how often it was received from the queue that it is in
+     * @param receives how often it was received from its current queue
      * @param bytes the size of its body and attributes
      */
     record Head(FifoKey key, long id, long visibleAt, long sentAt, int receives, long bytes) {}
 
     /**
-     * A message during one of its receives.
+     * Identifies one receive of a message.
      *
-     * @param visibleAt the time until which it must be hidden, or 0 for any in the future
+     * @param visibleAt the time until which the message must be hidden, or {@link #ANY_TIME}
      */
     record Received(FifoKey key, int receiveCount, long visibleAt) {
 
@@ -200,25 +199,28 @@ public class FifoDeliveryRepository {
         this.messageGroups = messageGroups;
     }
 
-    /** Locks the message groups of messages without deduplication IDs, and appends these in the given order. */
+    /**
+     * Locks the message groups and appends the messages in the given order. The messages must have no deduplication
+     * IDs.
+     */
     public void append(List<NewFifoDelivery> rows) {
         append(messageGroups.lock(rows.stream().map(NewFifoDelivery::group).toList(), List.of()), rows);
     }
 
     /**
-     * Appends the messages whose deduplication IDs are free to their message groups, in the given order. No deduplication ID may occur
-     * twice.
+     * Appends the messages whose deduplication IDs are free to their message groups, in the given order. No
+     * deduplication ID may occur twice.
      *
      * @return the sequence numbers of the appended messages, by message ID
      */
     Map<Long, Long> append(MessageGroupLocks locks, List<NewFifoDelivery> rows) {
-        List<NewFifoDelivery> accepted = admit(number(locks, rows));
+        List<NewFifoDelivery> accepted = withoutDuplicates(assignSequences(locks, rows));
         Map<Long, Long> sequences = new HashMap<>();
         List<NewHead> heads = new ArrayList<>();
         for (NewFifoDelivery row : accepted) {
             Tail tail = locks.tail(row.group());
             if (tail.empty()) {
-                // A new row starts above the versions of an earlier one that PostgreSQL may still keep.
+                // A new row gets a higher version than any deleted row of this group that PostgreSQL still keeps.
                 long version = tail.version() == 0 ? row.sequence() : tail.version();
                 heads.add(new NewHead(row.group(), version, row.visibleAt(), row.sequence(), 0));
             }
@@ -230,8 +232,11 @@ public class FifoDeliveryRepository {
         return sequences;
     }
 
-    /** A message keeps the sequence number that its server proposes, unless its group has reached it through another server. */
-    private static List<NewFifoDelivery> number(MessageGroupLocks locks, List<NewFifoDelivery> rows) {
+    /**
+     * Assigns sequence numbers. A message keeps the number that this server proposes, unless another server has already
+     * taken its group beyond that.
+     */
+    private static List<NewFifoDelivery> assignSequences(MessageGroupLocks locks, List<NewFifoDelivery> rows) {
         Map<MessageGroupKey, Long> reached = new HashMap<>();
         List<NewFifoDelivery> numbered = new ArrayList<>(rows.size());
         for (NewFifoDelivery row : rows) {
@@ -244,13 +249,13 @@ public class FifoDeliveryRepository {
         return numbered;
     }
 
-    /** Takes the deduplication IDs that are free, and returns the messages that are no duplicates. */
-    private List<NewFifoDelivery> admit(List<NewFifoDelivery> rows) {
+    /** Takes the deduplication IDs that are free, and returns the messages that are not duplicates. */
+    private List<NewFifoDelivery> withoutDuplicates(List<NewFifoDelivery> rows) {
         Set<Long> admitted = new HashSet<>();
         pipeline.run(split(rows.stream()
                         .filter(row -> row.deduplicationId() != null)
                         .toList())
-                .map(part -> withRows(ADMIT, part)
+                .map(part -> withRows(TAKE_DEDUPLICATION_IDS, part)
                         .param("scope", texts(part.rows(), NewFifoDelivery::scope))
                         .param("deduplication", texts(part.rows(), NewFifoDelivery::deduplicationId))
                         .param("expiresAt", longs(part.rows(), row -> row.sentAt() + DEDUPLICATION_MILLIS))
@@ -288,7 +293,8 @@ public class FifoDeliveryRepository {
                         .param("scope", texts(part.rows(), DeduplicationKey::scope))
                         .param("deduplication", texts(part.rows(), DeduplicationKey::deduplicationId))
                         .onRow(row -> originals.put(
-                                part.rows().get(row.getInt("position") - 1), new Original(row.getLong("id"), row.getLong("sequence")))))
+                                part.rows().get(row.getInt("position") - 1),
+                                new Original(row.getLong("id"), row.getLong("sequence")))))
                 .toList());
         return originals;
     }
@@ -313,7 +319,7 @@ public class FifoDeliveryRepository {
                 .list();
     }
 
-    /** The statements that hide messages until the given time and count the receive. They yield the messages in any order. */
+    /** Returns the statements that claim messages. They pass the messages to the consumer in any order. */
     List<BoundStatement> claiming(List<FifoKey> keys, long now, long hiddenUntil, Consumer<FifoRow> claimed) {
         return withKeys(CLAIM, keys)
                 .map(statement -> statement
@@ -323,14 +329,14 @@ public class FifoDeliveryRepository {
                 .toList();
     }
 
-    /** The statements that delete the messages that are still in flight from the receives of the receipts, and yield those. */
+    /** Returns the statements that delete the messages whose receipts are still valid, and report each one. */
     List<BoundStatement> deletingInFlight(Collection<Settlement> deletions, Consumer<Received> deleted) {
         return distribution.split(deletions, each -> each.receipt().queueId()).stream()
                 .map(part -> withReceipts(DELETE_IN_FLIGHT, part, deleted))
                 .toList();
     }
 
-    /** The statements that hide the messages that are still in flight from the receives of the receipts, and yield those. */
+    /** Returns the statements that hide the messages whose receipts are still valid, and report each one. */
     List<BoundStatement> hidingInFlight(
             Collection<Settlement> changes, ToLongFunction<Settlement> hiddenUntil, Consumer<Received> hidden) {
         return distribution.split(changes, each -> each.receipt().queueId()).stream()
@@ -376,7 +382,8 @@ public class FifoDeliveryRepository {
                 .param("sequence", longs(rows, NewFifoDelivery::sequence));
     }
 
-    private static BoundStatement withReceipts(String sql, QueuePartition<Settlement> part, Consumer<Received> settled) {
+    private static BoundStatement withReceipts(
+            String sql, QueuePartition<Settlement> part, Consumer<Received> settled) {
         List<Settlement> rows = part.rows();
         List<FifoKey> keys =
                 rows.stream().map(each -> FifoKey.of(each.receipt())).toList();
@@ -384,7 +391,8 @@ public class FifoDeliveryRepository {
                 .param("receives", ints(rows, each -> each.receipt().receiveCount()))
                 .param("visibleAt", longs(rows, each -> Received.of(each).visibleAt()))
                 .param("now", longs(rows, Settlement::now))
-                .onRow(row -> settled.accept(new Received(key(row), row.getInt("receive_count"), row.getLong("visible_at"))));
+                .onRow(row ->
+                        settled.accept(new Received(key(row), row.getInt("receive_count"), row.getLong("visible_at"))));
     }
 
     private Stream<BoundStatement> withKeys(String sql, List<FifoKey> keys) {
@@ -400,6 +408,10 @@ public class FifoDeliveryRepository {
     }
 
     private static FifoKey key(ResultSet row) throws SQLException {
-        return new FifoKey(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getString("message_group"), row.getLong("sequence"));
+        return new FifoKey(
+                row.getLong("queue_id"),
+                row.getInt("consumer_group_id"),
+                row.getString("message_group"),
+                row.getLong("sequence"));
     }
 }

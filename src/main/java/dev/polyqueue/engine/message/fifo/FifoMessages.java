@@ -1,8 +1,7 @@
 package dev.polyqueue.engine.message.fifo;
 
-import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.QueueChangedException;
-import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -65,7 +64,7 @@ public class FifoMessages {
     /**
      * Locks the message groups of everything that the transaction is going to send and settle.
      *
-     * @param queues those of the messages, and others whose settings have decided where they go
+     * @param queues the queues of the messages, and others whose settings decided where the messages go
      * @throws QueueChangedException if one of the queues is outdated; the transaction must then roll back
      */
     public MessageGroupLocks lock(List<Queue> queues, List<RoutedMessage> messages, List<Receipt> receipts) {
@@ -81,7 +80,9 @@ public class FifoMessages {
         return locks;
     }
 
-    /** Appends messages to their locked message groups, except duplicates. Must precede other changes of these groups. */
+    /**
+     * Appends messages to their locked message groups, except duplicates. Must precede other changes of these groups.
+     */
     public List<SentMessage> send(MessageGroupLocks locks, List<RoutedMessage> messages, Times times) {
         List<NewFifoDelivery> rows = messages.stream()
                 .map(message -> row(message, times.of(message.queue().account())))
@@ -138,8 +139,9 @@ public class FifoMessages {
     }
 
     /**
-     * Deletes messages of locked message groups or changes their visibility. A receipt is valid only while its receive keeps the message
-     * in flight. Of several changes with the same receipt, the last one counts, or with {@link ReceiptRule#ONCE} the first.
+     * Deletes messages of locked message groups or changes their visibility. A receipt is valid only while its receive
+     * keeps the message in flight. Of several changes with the same receipt, the last one counts, or with
+     * {@link ReceiptRule#ONCE} the first.
      */
     public List<Settled> settle(List<Settlement> settlements) {
         Map<Received, Settlement> changes = new HashMap<>();
@@ -181,7 +183,7 @@ public class FifoMessages {
         return settlement.rule() == ReceiptRule.ONCE;
     }
 
-    /** @param maxBytes how much of bodies and attributes to read at most */
+    /** @param maxBytes the most bytes of bodies and attributes to read */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
         return new FifoClaim(deliveries, messageGroups, pipeline, request, now, maxBytes, maxMessageBytes)
                 .run(watermarks.begin(request, Buckets.DEFAULT));

@@ -24,7 +24,7 @@ public record FifoRow(
         byte @Nullable [] attributes,
         byte[] body) {
 
-    /** Reads columns that are in the order of the components. */
+    /** Maps a row of {@code fifo_delivery}. */
     public static FifoRow read(ResultSet row, int number) throws SQLException {
         return new FifoRow(
                 row.getString("message_group"),

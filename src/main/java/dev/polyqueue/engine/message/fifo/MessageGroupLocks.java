@@ -5,14 +5,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** What a transaction has found when it locked message groups. Appending keeps it up to date, other changes do not. Not thread-safe. */
+/**
+ * The state of the message groups that a transaction has locked. Appending keeps it up to date; other changes do not.
+ * Not thread-safe.
+ */
 public final class MessageGroupLocks {
 
     /**
      * The end of a message group.
      *
-     * @param version that of the group's row when it was locked, or 0 if it had none
-     * @param sequence no later message may get this sequence number, or a lower one
+     * @param version the version of the group's row when it was locked, or 0 if it had no row
+     * @param sequence later messages must get a higher sequence number than this
      */
     record Tail(long version, long sequence, boolean empty) {
 
@@ -28,7 +31,7 @@ public final class MessageGroupLocks {
         queueVersions.put(consumerGroupId, version);
     }
 
-    /** Whether the queue's consumer group is locked, and the queue is as the caller knows it. */
+    /** Whether the queue's consumer group is locked, and the caller's copy of the queue is up to date. */
     boolean confirms(Queue queue) {
         return Objects.equals(queueVersions.get(queue.primary().id()), queue.version());
     }

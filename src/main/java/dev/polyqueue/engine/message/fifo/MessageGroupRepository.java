@@ -1,21 +1,20 @@
 package dev.polyqueue.engine.message.fifo;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import dev.polyqueue.engine.sql.BoundStatement;
 import dev.polyqueue.engine.sql.Pipeline;
-import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +26,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /**
- * Locks message groups and keeps track of their first messages. Every transaction that changes a message group locks it first, and reads
- * its messages with a later statement, whose snapshot includes the commits of earlier lock holders.
+ * Locks message groups and keeps track of their first messages. A transaction that changes a message group locks its
+ * row first. It reads the messages with a later statement, whose snapshot includes the commits of earlier lock holders.
  *
- * <p>The table has one row for each message group. Every change raises its version, which is part of the key, so that the newest
- * version is the first that an index scan from the end finds, however many old versions PostgreSQL must keep for a long transaction. For
- * the same reason the row stores the first message of the group, and is kept for a while after the last message is deleted.
+ * <p>While a long transaction is open, PostgreSQL keeps every old version of a row. Three things keep statements from
+ * reading through these: each change raises the row's {@code version}, which is part of the key, so a backward scan
+ * finds the live row first; the row stores the group's first sequence number; and it stays for a while after the group
+ * becomes empty.
  */
 @Repository
 public class MessageGroupRepository {
@@ -179,17 +179,17 @@ public class MessageGroupRepository {
     /**
      * A message group whose first message is visible.
      *
-     * @param version that of its row
-     * @param readyAt epoch milliseconds since which that message is visible
-     * @param firstSequence the sequence number of that message
+     * @param version the version of the group's row
+     * @param readyAt epoch milliseconds since which the first message is visible
+     * @param firstSequence the sequence number of the first message
      */
     record Ready(MessageGroupKey group, long version, long readyAt, long firstSequence) {}
 
     /**
      * The first message of a locked message group, after a change.
      *
-     * @param version that of the group's row, which becomes one higher; or the one with which it is created
-     * @param readyAt epoch milliseconds from which that message is visible
+     * @param version the current version of the group's row, or the version with which to create the row
+     * @param readyAt epoch milliseconds from which the first message is visible
      * @param lastSequence the highest sequence number that a receive has just seen, else 0
      */
     record NewHead(MessageGroupKey group, long version, long readyAt, long firstSequence, long lastSequence) {}
@@ -205,9 +205,10 @@ public class MessageGroupRepository {
     }
 
     /**
-     * Locks message groups, whether they exist or not. For that it first locks their consumer groups, which also keeps these from being
-     * purged. A batch does this once for its sends and deletions, and its claims wait for no lock. Other orders, as in a redrive, can
-     * deadlock, which the lock timeout ends.
+     * Locks message groups, whether they exist or not. It first locks their consumer groups, which also blocks a purge.
+     *
+     * <p>A batch does this once for all its sends and deletions, and its claims wait for no lock. Transactions that
+     * lock in another order, such as redrives, can deadlock with it until the lock timeout.
      */
     public void lock(Collection<MessageGroupKey> messageGroups) {
         lock(List.of(), messageGroups);
@@ -249,7 +250,10 @@ public class MessageGroupRepository {
                     long lastMessage = row.getLong("last_message"); // 0 if there is none
                     locks.setTail(
                             part.rows().get(row.getInt("position") - 1),
-                            new Tail(row.getLong("version"), Math.max(row.getLong("last_sequence"), lastMessage), lastMessage == 0));
+                            new Tail(
+                                    row.getLong("version"),
+                                    Math.max(row.getLong("last_sequence"), lastMessage),
+                                    lastMessage == 0));
                 });
     }
 
@@ -270,7 +274,9 @@ public class MessageGroupRepository {
                         .single();
     }
 
-    /** Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first. */
+    /**
+     * Locks message groups whose first message is visible and that nobody else has locked, the longest waiting first.
+     */
     List<Ready> lockReady(ClaimRequest request, Scan scan, long now, int limit) {
         long queueId = request.queue().id();
         int consumerGroupId = request.consumerGroup().id();
@@ -289,7 +295,7 @@ public class MessageGroupRepository {
                 .list();
     }
 
-    /** After a change of their messages, makes each locked message group ready when its first message is visible. */
+    /** Updates the rows of locked message groups after their messages have changed. */
     public void updateHeads(Collection<MessageGroupKey> groups, long now) {
         pipeline.run(updatingHeads(groups, group -> now));
     }
@@ -305,7 +311,7 @@ public class MessageGroupRepository {
                 .toList();
     }
 
-    /** Like {@link #updatingHeads} for those who know the first messages, and cheaper. Creates message groups that have no row. */
+    /** A cheaper form of {@link #updatingHeads} for callers that know the first messages. Also creates missing rows. */
     List<BoundStatement> settingHeads(List<NewHead> heads) {
         return distribution.split(heads, head -> head.group().queueId()).stream()
                 .map(part -> part.bind(part.insert(SET_HEADS))

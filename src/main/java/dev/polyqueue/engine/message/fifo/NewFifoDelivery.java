@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * A message to be appended to its message group.
  *
  * @param scope the message group if deduplication IDs are unique within it, else empty
- * @param deduplicationId null for messages that are never duplicates, such as those that are moved
- * @param sequence its sequence number, unless the message group has already reached it
- * @param sentAt the current time of the queue's account, or an earlier one if there is no deduplication ID
+ * @param deduplicationId null for messages that are never duplicates, such as moved ones
+ * @param sequence the proposed sequence number, which is raised if the message group has already reached it
+ * @param sentAt the current time of the queue's account; may be earlier if there is no deduplication ID
  * @param receives how often it was received from the queues that it comes from
  * @param firstReceivedAt 0 if it was never received
  * @param source the name of the queue that it was dead-lettered from, or null

@@ -1,15 +1,14 @@
 package dev.polyqueue.engine.message.fifo;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.Buckets;
+import dev.polyqueue.engine.message.MessageSql;
+import dev.polyqueue.engine.message.Receipt;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** What receives from FIFO queues have returned, by their attempt IDs. */
+/** Stores the results of FIFO receives by their attempt IDs. */
 @Repository
 class ReceiveAttemptRepository {
 
@@ -63,9 +62,9 @@ class ReceiveAttemptRepository {
             """);
 
     /**
-     * What a receive has returned.
+     * The result of a receive.
      *
-     * @param hiddenUntil when its messages become visible again, unless that has been changed since
+     * @param hiddenUntil when its messages become visible again, unless their visibility was changed since
      * @param receipts the receipts as they were returned
      */
     record Stored(long hiddenUntil, List<Receipt> receipts) {}
@@ -150,7 +149,9 @@ class ReceiveAttemptRepository {
             for (int i = 0; i < count; i++) {
                 receipts.add(new Receipt(
                         in.readLong(),
-                        in.readInt(), Buckets.DEFAULT, in.readLong(),
+                        in.readInt(),
+                        Buckets.DEFAULT,
+                        in.readLong(),
                         in.readLong(),
                         in.readInt(),
                         in.readLong(),

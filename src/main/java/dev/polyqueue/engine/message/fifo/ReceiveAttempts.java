@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
 
-/** Remembers what receives from FIFO queues have returned, and repeats them by their attempt IDs (SQS contract 5.9). */
+/** Remembers the results of FIFO receives, and repeats them by their attempt IDs (SQS contract 5.9). */
 @Component
 public class ReceiveAttempts {
 
@@ -32,7 +32,7 @@ public class ReceiveAttempts {
         this.pipeline = pipeline;
     }
 
-    /** @param receipts those of one receive, at least one */
+    /** @param receipts the receipts of one receive, at least one */
     public void remember(long queueId, int consumerGroupId, String attemptId, List<Receipt> receipts, long now) {
         attempts.save(
                 queueId, consumerGroupId, attemptId, new Stored(receipts.get(0).visibleAt(), receipts), now);

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** When the steps of {@link MessageMaintenanceService} run. */
+/** Schedules the steps of {@link MessageMaintenanceService}. */
 @Component
 class MessageMaintenanceJobs {
 
@@ -26,8 +26,8 @@ class MessageMaintenanceJobs {
     }
 
     @Scheduled(fixedDelay = 10, initialDelay = 10, timeUnit = TimeUnit.SECONDS)
-    void removeOldWindows() {
-        Pacing.inBackground(service::removeOldWindows);
+    void removeExpiredFifoState() {
+        Pacing.inBackground(service::removeExpiredFifoState);
     }
 
     @Scheduled(fixedDelay = 60, initialDelay = 60, timeUnit = TimeUnit.SECONDS)

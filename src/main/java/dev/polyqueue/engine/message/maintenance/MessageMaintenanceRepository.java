@@ -1,16 +1,14 @@
 package dev.polyqueue.engine.message.maintenance;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static java.util.stream.Collectors.toMap;
 
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.engine.citus.QueuePartition;
-import dev.polyqueue.engine.citus.Shard;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +18,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/** The statements of {@link MessageMaintenanceService}. Those that change rows return how many. */
+/**
+ * The statements of {@link MessageMaintenanceService}. {@code DELETE} has neither {@code LIMIT} nor {@code SKIP
+ * LOCKED}, so most of them choose their rows in a subquery and delete them by address ({@code ctid}). Methods that
+ * return an {@code int} return the number of deleted rows.
+ */
 @Repository
 class MessageMaintenanceRepository {
 
@@ -149,7 +151,8 @@ class MessageMaintenanceRepository {
                     DELETE FROM %1$s WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
                       SELECT ctid FROM %1$s
                       WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId LIMIT :limit))
-                    """::formatted).map(MessageSql::expand)
+                    """::formatted)
+            .map(MessageSql::expand)
             .toList();
 
     /** Deletes some payloads of a queue, if the queue itself was deleted. */
@@ -294,8 +297,8 @@ class MessageMaintenanceRepository {
 
     private static List<Expired> expired(StatementSpec statement) {
         return statement
-                .query((row, n) -> new Expired(
-                        row.getLong("queue_id"), List.of((Long[]) row.getArray("ids").getArray())))
+                .query((row, n) -> new Expired(row.getLong("queue_id"), List.of((Long[])
+                        row.getArray("ids").getArray())))
                 .list();
     }
 
@@ -314,7 +317,7 @@ class MessageMaintenanceRepository {
                 .optional();
     }
 
-    /** Deletes some of the rows that a consumer group has left, and in the end the record of it. */
+    /** Deletes some rows of a discarded consumer group. When none are left, it deletes the group's own entry. */
     int deleteSomeRows(Discarded discarded) {
         Shard<Discarded> shard = Shard.of(discarded.queueId(), List.of(discarded));
         for (String statement : DISCARDED_ROWS) {
@@ -362,7 +365,11 @@ class MessageMaintenanceRepository {
                 .param("consumerGroupId", last.consumerGroupId())
                 .param("id", last.id())
                 .param("limit", ROWS)
-                .query((row, n) -> new Move(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getLong("id"), row.getBoolean("current")))
+                .query((row, n) -> new Move(
+                        row.getLong("queue_id"),
+                        row.getInt("consumer_group_id"),
+                        row.getLong("id"),
+                        row.getBoolean("current")))
                 .list();
     }
 

@@ -1,5 +1,8 @@
 package dev.polyqueue.engine.message.maintenance;
 
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.Shards.Results;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Expired;
@@ -8,9 +11,6 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Mov
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.transaction.CommitOrder;
-import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
-import dev.polyqueue.engine.citus.Shards.Results;
 import dev.polyqueue.engine.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,9 +20,9 @@ import java.util.function.ToIntFunction;
 import org.springframework.stereotype.Service;
 
 /**
- * Removes data that is no longer needed. Each call is one bounded step and returns the number of rows removed, so that the caller can
- * pace itself. Several servers may do this at the same time. On Citus a step has one transaction for each worker, and leaves out
- * those that are down.
+ * Removes data that is no longer needed. Each call is one bounded step and returns the number of rows removed, so that
+ * the caller can pace itself. Several servers may run it at the same time. On Citus, a step has one transaction for
+ * each worker, and leaves out workers that are down.
  */
 @Service
 public class MessageMaintenanceService {
@@ -40,7 +40,7 @@ public class MessageMaintenanceService {
     private final MessageObserver observer;
 
     /** The expiry time at which the next search starts, because the index before it may be full of dead entries. */
-    private volatile long windowsRemovedUntil;
+    private volatile long fifoStateRemovedUntil;
 
     private volatile Move lastMove = BEFORE_ALL_MOVES;
     private volatile long lastPayloadQueue;
@@ -64,8 +64,8 @@ public class MessageMaintenanceService {
 
     /** Removes messages whose retention period is over. */
     public int removeExpired() {
-        Times times =
-                clocks.times(); // first, so that no message expires by a retention period that had been raised by then
+        // The time is read before the settings, so a retention period that was raised by then is respected.
+        Times times = clocks.times();
         return sum(remove(consumerGroups(false), shard -> report(repository.deleteExpired(shard, times))))
                 + sum(remove(consumerGroups(true), shard -> report(deleteExpiredFifo(shard, times))));
     }
@@ -80,7 +80,7 @@ public class MessageMaintenanceService {
         return expired;
     }
 
-    /** Returns the number of messages. */
+    /** Reports expired messages after the commit, and returns their number. */
     private int report(List<Expired> expired) {
         if (!expired.isEmpty()) {
             commitOrder.afterCommit(() -> expired.forEach(queue -> observer.expired(queue.queueId(), queue.ids())));
@@ -98,10 +98,13 @@ public class MessageMaintenanceService {
                         .toList()));
     }
 
-    /** Removes deduplication IDs and receive attempts that have expired, and message groups that have been empty for a while. */
-    public int removeOldWindows() {
+    /**
+     * Removes deduplication IDs and receive attempts that have expired, and message groups that have been empty for a
+     * while.
+     */
+    public int removeExpiredFifoState() {
         long now = clocks.times().earliest();
-        long from = Math.min(windowsRemovedUntil, now);
+        long from = Math.min(fifoStateRemovedUntil, now);
         Results<Integer> results = remove(
                 consumerGroups(true),
                 shard -> repository.deleteDeduplicationIds(shard, from, now)
@@ -109,12 +112,12 @@ public class MessageMaintenanceService {
                         + repository.deleteMessageGroups(shard, from - EMPTY_GROUP_MILLIS, now - EMPTY_GROUP_MILLIS));
         int removed = sum(results);
         if (removed == 0 && results.complete()) {
-            windowsRemovedUntil = now - LATE_WRITES_MILLIS;
+            fifoStateRemovedUntil = now - LATE_WRITES_MILLIS;
         }
         return removed;
     }
 
-    /** Removes the recorded keys of moved deliveries that are gone. */
+    /** Removes the entries of {@code moved_delivery} whose deliveries are gone. */
     public int removeOldMoves() {
         Move last = lastMove;
         List<Move> moves = shards
@@ -134,7 +137,7 @@ public class MessageMaintenanceService {
                 shard -> shard.rows().stream().map(repository::deleteIfOutdated).toList()));
     }
 
-    /** Removes the shared payloads of the next queue that no consumer group needs any more. */
+    /** Goes on to the next queue with shared payloads, and removes those that no consumer group needs any more. */
     public int removeSettledPayloads() {
         long last = lastPayloadQueue;
         Optional<Long> next = shards

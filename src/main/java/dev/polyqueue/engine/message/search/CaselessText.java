@@ -6,17 +6,20 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A text to search for in any case. PostgreSQL's own functions would depend on the locale of the database.
+ * A text for a case-insensitive search. PostgreSQL's own functions would depend on the database's locale.
  *
- * @param exact the longest part without letters that have two cases. PostgreSQL finds it several times faster than the pattern
- * @param pattern a regular expression for the whole text; empty if the exact part is all of it
+ * @param exact the longest part without cased letters, which PostgreSQL finds several times faster than the pattern
+ * @param pattern a regular expression for the whole text; empty if the exact part is the whole text
  */
 record CaselessText(String exact, String pattern) {
 
-    /** PostgreSQL takes minutes to compile a long pattern. No message group has so long a name, and callers check bodies again. */
+    /**
+     * PostgreSQL takes minutes to compile a long pattern. Cutting it is safe: message group names are shorter, and
+     * callers check bodies again.
+     */
     private static final int MAX_CHARS = 256;
 
-    /** Stands for the first {@link #MAX_CHARS} characters of a longer text. */
+    /** Uses only the first {@link #MAX_CHARS} characters of the text. */
     static CaselessText of(String text) {
         StringBuilder pattern = new StringBuilder();
         StringBuilder part = new StringBuilder();

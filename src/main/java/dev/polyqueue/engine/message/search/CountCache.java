@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Counts the deliveries of a consumer group and their size. A small consumer group is counted on every request, so that changes show
- * immediately. The count of a large one is cached for 50 times as long as it took, at least a second, so that counting
- * takes no more than 2% of a processor. Simultaneous requests share one count.
+ * Counts the deliveries of a consumer group and their size. A small consumer group is counted on every request, so that
+ * changes show immediately. The count of a large one is cached for 50 times as long as it took, at least a second, so
+ * that counting takes no more than 2% of a processor. Simultaneous requests share one count.
  */
 @Component
 class CountCache {

@@ -3,17 +3,17 @@ package dev.polyqueue.engine.message.search;
 import dev.polyqueue.engine.message.Message;
 
 /**
- * A message that was found.
+ * A message that was read without being received.
  *
- * @param message with as much of the body as asked for
+ * @param message its body may be shortened, if the search asked for that
  * @param receiveCount how often it has been received
  * @param firstReceivedAt epoch milliseconds of the first receive; 0 if there was none
- * @param size of the whole body in bytes
+ * @param size the size of the whole body in bytes
  */
 public record FoundMessage(
         Message message, MessagePosition position, int receiveCount, long firstReceivedAt, long size) {
 
-    /** Its state at a time of the queue's account, never {@link MessageState#ANY}. */
+    /** Returns its state at the given time of the queue's account, never {@link MessageState#ANY}. */
     public MessageState state(long now) {
         return position.visibleAt() <= now
                 ? MessageState.VISIBLE

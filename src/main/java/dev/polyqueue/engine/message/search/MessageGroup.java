@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.message.search;
 
 /**
- * The messages with the same message group in a FIFO queue.
+ * A summary of one message group of a FIFO queue.
  *
- * @param first the message that comes next, with the beginning of its body and without attributes
- * @param messages how many there are, up to {@link #MAX_COUNTED}
- * @param cursor where it is in the order of the message groups
+ * @param first the next message, with the beginning of its body and without attributes
+ * @param messages the number of messages, up to {@link #MAX_COUNTED}
+ * @param cursor the value to pass for the page that begins after this group
  */
 public record MessageGroup(String name, FoundMessage first, int messages, long cursor) {
 

@@ -2,8 +2,8 @@ package dev.polyqueue.engine.message.search;
 
 /** The order in which message groups are read. */
 public enum MessageGroupOrder {
-    /** Those whose first message was sent first. */
+    /** By the time when the group's first message was sent. */
     OLDEST_FIRST,
-    /** Those whose first message was received most often, without those that were not received. There is no next page. */
+    /** By the receive count of the group's first message, leaving out those never received. There is only one page. */
     MOST_RECEIVED_FIRST
 }

@@ -4,19 +4,19 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SentMessage;
 
 /**
- * Where a message was when it was found. A receive, a release and a longer timeout all change when it becomes visible. Groups are
- * read in the order of bucket and visibility, those of FIFO queues in the order of message group and sequence number.
+ * The position of a message when it was found. A receive or a visibility change gives the message a new position.
+ * Standard queues are ordered by bucket and visibility time, FIFO queues by message group and sequence number.
  *
  * @param bucket 0 on FIFO queues
  * @param visibleAt epoch milliseconds from which it can be received
- * @param sequence its sequence number on FIFO queues, else 0
+ * @param sequence the sequence number on FIFO queues, else 0
  * @param messageGroup empty except on FIFO queues
  */
 public record MessagePosition(int bucket, long visibleAt, long id, long sequence, String messageGroup) {
 
     private static final long BY_ID = -1;
 
-    /** Where a search in the order of sending continues. */
+    /** The position from which a search in the order of sending continues. */
     static MessagePosition afterId(long id) {
         return standard(0, BY_ID, id);
     }
@@ -30,7 +30,7 @@ public record MessagePosition(int bucket, long visibleAt, long id, long sequence
         return new MessagePosition(bucket, visibleAt, id, 0, "");
     }
 
-    /** Where a message is that was just sent. */
+    /** The position of a message that was just sent. */
     public static MessagePosition of(NewMessage message, SentMessage sent) {
         String group = message.messageGroup();
         return group == null || sent.sequence() == 0

@@ -1,22 +1,21 @@
 package dev.polyqueue.engine.message.search;
 
-import dev.polyqueue.engine.message.PackedAttributes;
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageSql;
+import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
-import dev.polyqueue.engine.citus.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -28,8 +27,6 @@ import org.springframework.stereotype.Repository;
 /** Finds, reads and counts the messages of a consumer group, without changing anything. */
 @Repository
 class MessageQueryRepository {
-
-    
 
     /**
      * Finds when the next message becomes visible within each time window, so that waiting receivers can set an alarm.
@@ -236,13 +233,13 @@ class MessageQueryRepository {
         this.maxMessageBytes = memory.maxMessageBytes();
     }
 
-    /** A window, and where it is in the caller's list. */
+    /** A window, with its index in the caller's list. */
     record NumberedWindow(int position, VisibilityWindow window) {}
 
-    /** When the next delivery in a window becomes visible. */
+    /** The time when the next message in a window becomes visible. */
     record NextVisible(int position, long visibleAt) {}
 
-    /** Has nothing for the windows in which no delivery becomes visible. */
+    /** Returns no result for a window in which no message becomes visible. */
     List<NextVisible> nextVisible(Shard<NumberedWindow> shard) {
         List<VisibilityWindow> windows =
                 shard.rows().stream().map(NumberedWindow::window).toList();
@@ -254,7 +251,8 @@ class MessageQueryRepository {
                         "bucket",
                         ints(
                                 windows,
-                                window -> window.channel() == null ? Buckets.DEFAULT
+                                window -> window.channel() == null
+                                        ? Buckets.DEFAULT
                                         : window.channel().bucket()))
                 .param("after", longs(windows, VisibilityWindow::after))
                 .param("until", longs(windows, VisibilityWindow::until))
@@ -300,8 +298,8 @@ class MessageQueryRepository {
     }
 
     /**
-     * Reads the messages of a group in the order of sending, on request including hidden ones. If a standard queue has too many,
-     * those that a claim finds last are left out.
+     * Reads the messages of a consumer group in the order of sending. If a standard queue has too many, those that a
+     * claim would find last are left out.
      *
      * @param sentAfter messages sent at this time or earlier have expired
      */
@@ -317,7 +315,7 @@ class MessageQueryRepository {
                 .param("bytes", browse.bytes())
                 .param("maxMessageBytes", maxMessageBytes)
                 .query((row, n) -> queue.isFifo() ? fifoMessage(row) : standardMessage(row))
-.list();
+                .list();
     }
 
     private static FoundMessage standardMessage(ResultSet columns) throws SQLException {
@@ -328,16 +326,17 @@ class MessageQueryRepository {
 
     private static FoundMessage fifoMessage(ResultSet columns) throws SQLException {
         FifoRow row = FifoRow.read(columns, 0);
-        MessagePosition position = new MessagePosition(Buckets.DEFAULT, columns.getLong("visible_at"), row.id(), row.sequence(), row.messageGroup());
+        MessagePosition position = new MessagePosition(
+                Buckets.DEFAULT, columns.getLong("visible_at"), row.id(), row.sequence(), row.messageGroup());
         return new FoundMessage(row.message(), position, row.receiveCount(), row.firstReceivedAt(), row.body().length);
     }
 
     /**
-     * Counts the deliveries of a group.
+     * Counts the messages of a consumer group.
      *
      * @param channel the only channel to count, or null for all
-     * @param sentAfter messages sent at this time or earlier have expired and are not counted; 0 counts all messages,
-     *     using only the index unless a channel is given
+     * @param sentAfter messages sent at this time or earlier have expired and are not counted. 0 counts all messages,
+     *     which on a standard queue needs only the index, unless a channel is given
      */
     MessageCounts count(Queue queue, int consumerGroupId, @Nullable Channel channel, long now, long sentAfter) {
         StatementSpec count;
@@ -354,12 +353,15 @@ class MessageQueryRepository {
         return count.param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
-                .query((row, n) -> new MessageCounts(row.getLong("visible"), row.getLong("in_flight"), row.getLong("delayed")))
+                .query((row, n) ->
+                        new MessageCounts(row.getLong("visible"), row.getLong("in_flight"), row.getLong("delayed")))
                 .list()
                 .get(0);
     }
 
-    /** Counts the messages in flight without reading others. Only for standard queues without priorities or channels. */
+    /**
+     * Counts the messages in flight without reading others. Only for standard queues without priorities or channels.
+     */
     long countInFlight(long queueId, int consumerGroupId, long now, long sentAfter) {
         return jdbc.sql(COUNT_IN_FLIGHT)
                 .param("queueId", queueId)

@@ -1,20 +1,20 @@
 package dev.polyqueue.engine.message.search;
 
-import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.search.MessageQueryRepository.NextVisible;
 import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +35,7 @@ public class MessageQueryService {
     /** Browsing returns the first message whatever its size, so it needs room for the largest. */
     private static final long MIN_BROWSE_BYTES = 1 << 20;
 
-    /** So many queues can be browsed at once, one by each thread for long transactions. */
+    /** The number of browses that can run at once, one on each thread for long transactions. They share the memory. */
     private static final int BROWSE_SHARES = 3;
 
     private final MessageQueryRepository repository;
@@ -127,7 +127,7 @@ public class MessageQueryService {
             found = CompletableFuture.supplyAsync(
                     () -> shards.poll(numbered, each -> each.window().queue().id(), repository::nextVisible)
                             .values(),
-                    Runnable::run); // in the caller's thread, so that polls do not pile up behind a silent node
+                    Runnable::run); // in the caller's thread, so that polls do not pile up behind a silent server
         } else {
             Shard<NumberedWindow> shard =
                     distribution.citus() ? new Shard<>(numbered, queueIds) : Shard.whole(numbered);

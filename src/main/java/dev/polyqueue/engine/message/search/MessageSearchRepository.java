@@ -1,13 +1,12 @@
 package dev.polyqueue.engine.message.search;
 
-import java.util.Map;
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.message.Buckets;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
+import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
@@ -16,6 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/** Reads a group's messages in the order of the primary key, a limited number of rows at a time. Changes nothing. */
+/** Reads a consumer group's messages in the order of the primary key, a limited number of rows at a time. */
 @Repository
 class MessageSearchRepository {
 
@@ -35,7 +35,7 @@ class MessageSearchRepository {
     /** SQS delays no message for longer. */
     private static final long MAX_DELAY_MILLIS = Duration.ofMinutes(15).toMillis();
 
-    /** Comes after the names of all message groups, which are in ASCII. */
+    /** Sorts after the name of every message group, since these are ASCII. */
     private static final String LAST_GROUP = "\uFFFD";
 
     /** Searches a bucket from a position onwards, in the order of the primary key. */
@@ -248,7 +248,8 @@ class MessageSearchRepository {
      * MNS, CloudEvents or Celery.
      */
     private static String step(String rows) {
-        return MessageSql.expand("""
+        return MessageSql.expand(
+                """
                 SELECT bucket, visible_at, id, message_group, sequence, receive_count, first_received_at, sent_at,
                        source, channel, CASE WHEN matches THEN attributes END AS attributes,
                        CASE WHEN matches THEN substring(body FROM 1 FOR :bodyBytes) END AS body,
@@ -284,10 +285,10 @@ class MessageSearchRepository {
     }
 
     /**
-     * A row that was looked at.
+     * A row that a step has read.
      *
      * @param matches whether it meets the criteria
-     * @param number how many rows were looked at until this one
+     * @param number the number of rows read up to and including this one
      */
     record Row(FoundMessage found, boolean matches, int number) {}
 
@@ -309,9 +310,8 @@ class MessageSearchRepository {
         SearchCriteria criteria = search.criteria;
         MessageState state = criteria.state();
         boolean hidden = state == MessageState.IN_FLIGHT || state == MessageState.DELAYED;
-        long earliest = Math.max(
-                hidden ? search.now : Long.MIN_VALUE,
-                criteria.sentFrom() - 1); // no message is visible before it was sent
+        // No message is visible before it was sent.
+        long earliest = Math.max(hidden ? search.now : Long.MIN_VALUE, criteria.sentFrom() - 1);
         long latest = Math.min(
                 state == MessageState.VISIBLE ? search.now : Long.MAX_VALUE,
                 lastVisible(search.queue, after.bucket(), criteria));
@@ -326,7 +326,7 @@ class MessageSearchRepository {
         return read(select, search, rows, limit);
     }
 
-    /** Reads messages of all buckets in the order of their ids, see {@link #standard}. */
+    /** Reads messages of all buckets in the order of their IDs, see {@link #standard}. */
     List<Row> byId(Search search, long after, int rows, int limit) {
         StatementSpec select =
                 jdbc.sql(BY_ID).param("direction", direction(search)).param("id", after);
@@ -348,7 +348,7 @@ class MessageSearchRepository {
         return search.criteria.order().isNewestFirst() ? -1 : 1;
     }
 
-    /** Whether a consumer group of a standard queue has at most so many messages. Reads no more than that. */
+    /** Whether a consumer group of a standard queue has at most the given number of messages. Stops counting there. */
     boolean hasAtMost(Queue queue, int consumerGroupId, int messages) {
         return jdbc.sql(COUNT_UP_TO)
                         .param("queueId", queue.id())
@@ -359,10 +359,12 @@ class MessageSearchRepository {
                 <= messages;
     }
 
-    /** When the last message that can match became visible. Those that were never received did after their delay. */
+    /**
+     * Returns the latest visibility time that a matching message can have. A message that was never received becomes
+     * visible within the maximum delay.
+     */
     private static long lastVisible(Queue queue, int bucket, SearchCriteria criteria) {
-        boolean neverReceived = queue.settings().bucketing() == Bucketing.NONE
-                && Buckets.isNeverReceived(bucket);
+        boolean neverReceived = queue.settings().bucketing() == Bucketing.NONE && Buckets.isNeverReceived(bucket);
         return neverReceived && criteria.sentUntil() < Long.MAX_VALUE - MAX_DELAY_MILLIS
                 ? criteria.sentUntil() + MAX_DELAY_MILLIS
                 : Long.MAX_VALUE;
@@ -430,11 +432,12 @@ class MessageSearchRepository {
                 .param("bodyBytes", PREVIEW_BYTES)
                 .param("maxCounted", MessageGroup.MAX_COUNTED)
                 .param("limit", limit)
-                .query((row, n) -> new MessageGroup(row.getString("message_group"), found(row), row.getInt("messages"), row.getLong("cursor")))
+                .query((row, n) -> new MessageGroup(
+                        row.getString("message_group"), found(row), row.getInt("messages"), row.getLong("cursor")))
                 .list();
     }
 
-    /** Counts message groups, and adds those that were read. */
+    /** Adds the queue's message group counts to a page of groups. */
     MessageGroups withCounts(Queue queue, int consumerGroupId, List<MessageGroup> groups, long now) {
         return jdbc.sql(COUNT_GROUPS)
                 .param("queueId", queue.id())
@@ -481,18 +484,20 @@ class MessageSearchRepository {
                 .param("queueId", queue.id())
                 .param("consumerGroupId", consumerGroupId)
                 .param("ids", longs(ids, Long::longValue))
-                .query((row, n) -> MessagePosition.standard(row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id")))
+                .query((row, n) ->
+                        MessagePosition.standard(row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id")))
                 .optional();
     }
 
-    /** Finds the message with one of the given ids, which may be missing in a FIFO queue even if it is there. */
+    /** Finds the message with one of the given IDs. In a FIFO queue it can miss one, see {@link #FIND_SEQUENCE}. */
     Optional<FoundMessage> findById(Queue queue, int consumerGroupId, List<Long> ids) {
         Optional<MessagePosition> position = queue.isFifo()
                 ? jdbc.sql(FIND_SEQUENCE)
                         .param("queueId", queue.id())
                         .param("consumerGroupId", consumerGroupId)
                         .param("ids", longs(ids, Long::longValue))
-                        .query((row, n) -> new MessagePosition(0, 0, 0, row.getLong("sequence"), row.getString("message_group")))
+                        .query((row, n) ->
+                                new MessagePosition(0, 0, 0, row.getLong("sequence"), row.getString("message_group")))
                         .optional()
                 : position(queue, consumerGroupId, ids);
         return position.isEmpty()
@@ -535,7 +540,12 @@ class MessageSearchRepository {
                 row.getString("source"));
         MessagePosition position =
                 new MessagePosition(bucket, visibleAt, id, sequence, Objects.toString(messageGroup, ""));
-        return new FoundMessage(message, position, row.getInt("receive_count"), row.getLong("first_received_at"), row.getLong("body_bytes"));
+        return new FoundMessage(
+                message,
+                position,
+                row.getInt("receive_count"),
+                row.getLong("first_received_at"),
+                row.getLong("body_bytes"));
     }
 
     private static byte[] utf8(String text) {

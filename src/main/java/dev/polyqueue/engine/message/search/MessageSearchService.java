@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 /**
- * Reads the messages of a consumer group without receiving them, however many there are. Changes nothing. Each call is one short
+ * Searches the messages of a consumer group without receiving them, however many there are. Each call is one short
  * transaction, so that a long search delays nobody.
  */
 @Service
 public class MessageSearchService {
 
-    /** PostgreSQL reads so many rows with bodies of a kilobyte in about 10 milliseconds. */
+    /** PostgreSQL reads this many rows with 1 kB bodies in about 10 milliseconds. */
     private static final int MAX_ROWS = 5_000;
 
-    /** So many messages are sorted in a few milliseconds. */
+    /** This many messages can be sorted in a few milliseconds. */
     static final int MAX_SORTED = 10_000;
 
     /** A step ends once the bodies and attributes that it returns have this size. */
@@ -133,7 +133,7 @@ public class MessageSearchService {
     }
 
     /**
-     * Finds a message by its position, even if a receive or a change of visibility has moved it since.
+     * Finds a message by its position, even if a receive or a visibility change has moved it since.
      *
      * @param withBody whether to return the body, which may be large
      */
@@ -143,11 +143,11 @@ public class MessageSearchService {
     }
 
     /**
-     * Reads the message groups of a FIFO queue.
+     * Reads a page of the message groups of a FIFO queue.
      *
-     * @param text a part of the name in any case; empty for all
-     * @param blocked whether to return only those whose first message is hidden
-     * @param after the cursor of the last message group before, or 0 to begin
+     * @param text a part of the name, in upper or lower case; empty for all
+     * @param blocked whether to return only groups whose first message is hidden
+     * @param after the cursor of the previous page's last group, or 0 to begin
      */
     public CompletableFuture<MessageGroups> groups(
             Queue queue,

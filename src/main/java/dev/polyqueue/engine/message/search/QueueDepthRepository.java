@@ -1,21 +1,20 @@
 package dev.polyqueue.engine.message.search;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static java.util.stream.Collectors.toMap;
 
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.queue.Dialect;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -93,13 +92,21 @@ class QueueDepthRepository implements QueueDepths {
     private static final String MOVES =
             "SELECT queue_id, moved, to_move FROM move_task WHERE status IN ('RUNNING', 'CANCELLING')";
 
-    /** A consumer group, with what the count must know of its queue. */
+    /** A consumer group, with the facts about its queue that the count needs. */
     private record Counted(long queueId, QueueKey key, boolean fifo, int consumerGroupId, boolean deadLetters) {
 
         static Counted read(ResultSet row, int number) throws SQLException {
             QueueKey key = new QueueKey(
-                    Dialect.valueOf(row.getString("dialect")), row.getString("account"), row.getString("region"), row.getString("name"));
-            return new Counted(row.getLong("queue_id"), key, row.getBoolean("fifo"), row.getInt("consumer_group_id"), row.getBoolean("dead_letters"));
+                    Dialect.valueOf(row.getString("dialect")),
+                    row.getString("account"),
+                    row.getString("region"),
+                    row.getString("name"));
+            return new Counted(
+                    row.getLong("queue_id"),
+                    key,
+                    row.getBoolean("fifo"),
+                    row.getInt("consumer_group_id"),
+                    row.getBoolean("dead_letters"));
         }
     }
 

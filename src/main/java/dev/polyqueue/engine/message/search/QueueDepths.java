@@ -3,7 +3,9 @@ package dev.polyqueue.engine.message.search;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.List;
 
-/** Counts the messages of all queues at once, possibly including expired ones. Calls block for a database round trip. */
+/**
+ * Counts the messages of all queues at once, possibly including expired ones. Calls block for a database round trip.
+ */
 public interface QueueDepths {
 
     /** The depth of every queue, in no particular order. */
@@ -21,9 +23,8 @@ public interface QueueDepths {
      * @param deadLetters messages in the dead-letter groups of its consumer groups
      * @param blockedMessageGroups message groups of a FIFO queue whose first message is hidden
      * @param noisyMessageGroups message groups of a standard queue whose messages come after those of the others
-     * @param oldestSentAt when the oldest message was sent, epoch milliseconds of the real clock of the node that
-     *     accepted it; -1 if there is none. If the account has another clock, it lies as far back in real time as the
-     *     message is old by that clock
+     * @param oldestSentAt when the oldest message was sent, in epoch milliseconds of real time; -1 if there is none. If
+     *     the account has its own clock, this is the real time minus the message's age by that clock
      */
     record Depth(
             long queueId,

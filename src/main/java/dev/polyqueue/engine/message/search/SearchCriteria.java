@@ -3,19 +3,19 @@ package dev.polyqueue.engine.message.search;
 import java.util.List;
 
 /**
- * What messages must have in common. Empty texts select all. A search for a part of the body also finds all messages
- * whose bodies may be encoded, as in Base64. The caller decodes them and decides.
+ * The conditions of a search. An empty text matches every message. A search in the body also returns all messages whose
+ * bodies may be encoded, for example in Base64; the caller decodes and checks these.
  *
- * @param order that of standard queues. FIFO queues are always read in the order of their message groups
- * @param text a part of the body in any case
- * @param ids ids of which at most one exists. If a message has it, only that one is returned, whatever its body
+ * @param order the order for standard queues. FIFO queues are always read in the order of their message groups
+ * @param text a part of the body, in upper or lower case
+ * @param ids message IDs, of which at most one exists. If one does, only that message is returned, whatever its body
  * @param inBody another part of the body
  * @param inAttributes a part of the name or value of an attribute
  * @param messageGroup the message group of a FIFO queue
- * @param source the queue that they were dead-lettered from
- * @param sentFrom epoch milliseconds
- * @param sentUntil epoch milliseconds; messages sent then or later are not selected
- * @param bodyBytes how much of each body to return
+ * @param source the queue that the messages were dead-lettered from
+ * @param sentFrom epoch milliseconds, inclusive
+ * @param sentUntil epoch milliseconds, exclusive
+ * @param bodyBytes how many bytes of each body to return
  */
 public record SearchCriteria(
         MessageState state,

@@ -14,8 +14,8 @@ public enum SearchOrder {
     /** The reverse of {@link #LAST_SENT_FIRST}. */
     FIRST_SENT_FIRST,
     /**
-     * The oldest first, and those that were received before after those that were not. So no message is missed because somebody
-     * receives it meanwhile, but some may be returned twice.
+     * The oldest first, with received messages after the others. A message that is received during the search is then
+     * not missed, but it may be returned twice.
      */
     AT_LEAST_ONCE;
 

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step has found.
+ * The result of one step of a search.
  *
  * @param end where the next step continues; null if all messages have been read
- * @param read how many messages were looked at
- * @param isById whether they are in the order of their ids, and not in that of the primary key
+ * @param read the number of messages that were looked at
+ * @param isById whether the messages are in the order of their IDs, and not of the primary key
  */
 public record SearchPage(
         List<FoundMessage> messages, @Nullable MessagePosition end, int read, boolean isById) {
@@ -17,7 +17,7 @@ public record SearchPage(
         this(messages, end, read, false);
     }
 
-    /** Where the next step continues if the messages after the given one are not used. */
+    /** Returns the position to continue from if the caller uses the page only up to the given message. */
     public MessagePosition endAt(FoundMessage last) {
         return isById ? MessagePosition.afterId(last.position().id()) : last.position();
     }

@@ -19,9 +19,15 @@ public record DeliveryKey(long queueId, int consumerGroupId, int bucket, long vi
             .thenComparingLong(DeliveryKey::visibleAt)
             .thenComparingLong(DeliveryKey::id);
 
-    /** Reads columns that are in the order of the components, without the receive count. */
+    /** Maps the key columns of a row. The result matches any receive count. */
     public static DeliveryKey read(ResultSet row, int number) throws SQLException {
-        return new DeliveryKey(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id"), ANY_COUNT);
+        return new DeliveryKey(
+                row.getLong("queue_id"),
+                row.getInt("consumer_group_id"),
+                row.getInt("bucket"),
+                row.getLong("visible_at"),
+                row.getLong("id"),
+                ANY_COUNT);
     }
 
     DeliveryId deliveryId() {

@@ -1,7 +1,5 @@
 package dev.polyqueue.engine.message.standard;
 
-import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.citus.CitusSql;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
@@ -10,11 +8,14 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import static java.util.stream.Collectors.toSet;
 
 import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -22,8 +23,6 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.sql.BoundStatement;
 import dev.polyqueue.engine.sql.Pipeline;
 import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.citus.QueuePartition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -42,7 +41,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
-/** The statements that change deliveries. Most take arrays, and so serve all requests of a batch, for any number of queues. */
+/**
+ * The statements that change deliveries. Most take one array for each column, so that one execution serves all requests
+ * of a batch, for any number of queues. {@link MessageSql} explains the placeholders.
+ */
 @Repository
 public class DeliveryRepository {
 
@@ -83,7 +85,7 @@ public class DeliveryRepository {
      * <pre>{@code
      * SELECT ... FROM delivery
      * WHERE consumer_group_id = ? AND bucket = ? AND visible_at <= now
-     * ORDER BY visible_at, id LIMIT wanted FOR UPDATE SKIP LOCKED
+     * ORDER BY visible_at, ID LIMIT wanted FOR UPDATE SKIP LOCKED
      * }</pre>
      *
      * <p>Two servers cannot both get a message. While this transaction holds the row lock, other claims skip the row.
@@ -276,19 +278,19 @@ public class DeliveryRepository {
               LIMIT 1) AS visible
             """);
 
-    /** A message that went to two or more consumer groups, and is stored once. */
+    /** The content of a message that went to several consumer groups, which is stored once. */
     record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
 
     /**
      * A visible delivery that this transaction has locked.
      *
-     * @param receives how often it was received from the queue that it is in
+     * @param receives how often it was received from its current queue
      * @param bytes the size of its body and attributes
-     * @param messageGroupHash as in {@link NewDelivery}
+     * @param messageGroupHash see {@link NewDelivery}
      */
-    record Locked(DeliveryKey key, long sentAt, int receives, long bytes, long messageGroupHash) {
+    record LockedDelivery(DeliveryKey key, long sentAt, int receives, long bytes, long messageGroupHash) {
 
-        static Locked read(ClaimRequest request, ResultSet row) throws SQLException {
+        static LockedDelivery read(ClaimRequest request, ResultSet row) throws SQLException {
             DeliveryKey key = new DeliveryKey(
                     request.queue().id(),
                     request.consumerGroup().id(),
@@ -296,7 +298,12 @@ public class DeliveryRepository {
                     row.getLong("visible_at"),
                     row.getLong("id"),
                     DeliveryKey.ANY_COUNT);
-            return new Locked(key, row.getLong("sent_at"), row.getInt("receives"), row.getLong("bytes"), row.getLong("message_group_hash"));
+            return new LockedDelivery(
+                    key,
+                    row.getLong("sent_at"),
+                    row.getInt("receives"),
+                    row.getLong("bytes"),
+                    row.getLong("message_group_hash"));
         }
 
         boolean hasMessageGroup() {
@@ -329,9 +336,9 @@ public class DeliveryRepository {
     }
 
     /**
-     * Inserts messages that are sent.
+     * Inserts newly sent messages, and checks in the same round trip that their queues have not changed.
      *
-     * @param queues those that must be up to date, so that messages reach all their current consumer groups
+     * @param queues the queues that must be up to date, so that messages reach all current consumer groups
      * @throws QueueChangedException if one of them is outdated; the transaction must then roll back
      */
     void insert(Collection<Queue> queues, List<NewDelivery> deliveries, List<Payload> payloads) {
@@ -365,14 +372,14 @@ public class DeliveryRepository {
     }
 
     /**
-     * Locks visible deliveries that no other transaction has locked: the first bucket first, each in the order in which they became
-     * visible. Searches of the same consumer group would find the same ones.
+     * Locks the next visible deliveries of each search, bucket by bucket, and skips those that other transactions hold.
+     * The searches must be of different consumer groups, or they would find the same rows.
      */
-    Map<Search, List<Locked>> lockVisible(List<Search> all) {
-        Map<Search, List<Locked>> locked = new IdentityHashMap<>();
+    Map<BucketSearch, List<LockedDelivery>> lockVisible(List<BucketSearch> all) {
+        Map<BucketSearch, List<LockedDelivery>> locked = new IdentityHashMap<>();
         all.forEach(search -> locked.put(search, new ArrayList<>()));
-        for (QueuePartition<Search> part : distribution.split(all, Search::queueId)) {
-            List<Search> searches = part.rows();
+        for (QueuePartition<BucketSearch> part : distribution.split(all, BucketSearch::queueId)) {
+            List<BucketSearch> searches = part.rows();
             List<Scan> scans =
                     searches.stream().flatMap(search -> search.scans().stream()).toList();
             int[] scanCounts = ints(searches, search -> search.scans().size());
@@ -381,12 +388,12 @@ public class DeliveryRepository {
                 lastScans[i] += lastScans[i - 1];
             }
             part.sql(jdbc, LOCK_VISIBLE)
-                    .param("queueIds", longs(searches, Search::queueId))
-                    .param("consumerGroupId", ints(searches, Search::consumerGroupId))
-                    .param("channel", texts(searches, Search::channelName))
-                    .param("releases", booleans(searches, Search::hasReleases))
-                    .param("now", longs(searches, Search::now))
-                    .param("wanted", ints(searches, Search::limit))
+                    .param("queueIds", longs(searches, BucketSearch::queueId))
+                    .param("consumerGroupId", ints(searches, BucketSearch::consumerGroupId))
+                    .param("channel", texts(searches, BucketSearch::channelName))
+                    .param("releases", booleans(searches, BucketSearch::hasReleases))
+                    .param("now", longs(searches, BucketSearch::now))
+                    .param("wanted", ints(searches, BucketSearch::limit))
                     .param("lastScan", lastScans)
                     .param("scans", scanCounts)
                     .param("maxMessageBytes", maxMessageBytes)
@@ -394,23 +401,26 @@ public class DeliveryRepository {
                     .param("startVisibleAt", longs(scans, Scan::startVisibleAt))
                     .param("startId", longs(scans, Scan::startId))
                     .query(row -> {
-                        Search search = searches.get(row.getInt("number") - 1);
-                        Objects.requireNonNull(locked.get(search)).add(Locked.read(search.request(), row));
+                        BucketSearch search = searches.get(row.getInt("number") - 1);
+                        Objects.requireNonNull(locked.get(search)).add(LockedDelivery.read(search.request(), row));
                     });
         }
         return locked;
     }
 
-    /** Hides locked deliveries for their visibility timeouts and counts the receives. See {@link StandardClaim#deliver} for missing ones. */
-    Map<DeliveryId, DeliveryRow> claim(List<Chosen> all) {
+    /** Hides locked deliveries and returns them. {@link StandardClaim#deliver} explains why some may be missing. */
+    Map<DeliveryId, DeliveryRow> claim(List<SelectedDelivery> all) {
         Map<DeliveryId, DeliveryRow> claimed = new HashMap<>();
-        List<DeliveryKey> again = new ArrayList<>();
-        for (QueuePartition<Chosen> part : distribution.split(all, chosen -> chosen.key().queueId())) {
-            List<Chosen> rows = part.rows();
-            withKeys(part.sql(jdbc, CLAIM), rows.stream().map(Chosen::key).toList())
-                    .param("nextBucket", ints(rows, Chosen::nextBucket))
-                    .param("hiddenUntil", longs(rows, Chosen::hiddenUntil))
-                    .param("now", longs(rows, Chosen::now))
+        List<DeliveryKey> receivedAgain = new ArrayList<>();
+        for (QueuePartition<SelectedDelivery> part :
+                distribution.split(all, selected -> selected.key().queueId())) {
+            List<SelectedDelivery> rows = part.rows();
+            withKeys(
+                            part.sql(jdbc, CLAIM),
+                            rows.stream().map(SelectedDelivery::key).toList())
+                    .param("nextBucket", ints(rows, SelectedDelivery::nextBucket))
+                    .param("hiddenUntil", longs(rows, SelectedDelivery::hiddenUntil))
+                    .param("now", longs(rows, SelectedDelivery::now))
                     .query(result -> {
                         DeliveryRow row = DeliveryRow.read(result, 0);
                         DeliveryKey key = new DeliveryKey(
@@ -422,11 +432,11 @@ public class DeliveryRepository {
                                 row.receiveCount());
                         claimed.put(key.deliveryId(), row);
                         if (row.receiveCount() > 1) {
-                            again.add(key);
+                            receivedAgain.add(key);
                         }
                     });
         }
-        recordMoved(again);
+        recordMoved(receivedAgain);
         return claimed;
     }
 
@@ -443,7 +453,8 @@ public class DeliveryRepository {
         for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
             deleted.addAll(withKeys(DELETE, part)
                     .param("receives", ints(part.rows(), DeliveryKey::receiveCount))
-                    .query((row, n) -> new DeliveryId(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getLong("id")))
+                    .query((row, n) ->
+                            new DeliveryId(row.getLong("queue_id"), row.getInt("consumer_group_id"), row.getLong("id")))
                     .list());
         }
         return deleted;
@@ -477,7 +488,7 @@ public class DeliveryRepository {
         return keys;
     }
 
-    /** Keeps a dead-letter target from being purged until the end of the transaction, because messages moved there would be lost. */
+    /** Locks a dead-letter target against a purge, which would lose the messages that this transaction moves there. */
     public LockResult tryLock(DeadLetterTarget target) {
         return jdbc.sql(TRY_LOCK_TARGET)
                 .param("queueId", target.queue().id())
@@ -499,12 +510,13 @@ public class DeliveryRepository {
     }
 
     /**
-     * Moves visible deliveries that were received at least the given number of times to the dead-letter group of their consumer group,
-     * and returns their IDs. May read all visible deliveries.
+     * Moves visible deliveries that were received at least the given number of times to the dead-letter group of their
+     * consumer group, and returns their IDs. May read all visible deliveries.
      */
     public List<Long> moveExhausted(
             Queue queue, int consumerGroupId, int deadLetterGroupId, int maxReceiveCount, long now, int limit) {
-        return QueuePartition.of(queue.id(), List.of()).sql(jdbc, MOVE_EXHAUSTED)
+        return QueuePartition.of(queue.id(), List.of())
+                .sql(jdbc, MOVE_EXHAUSTED)
                 .param("targetConsumerGroupId", deadLetterGroupId)
                 .param("consumerGroupId", consumerGroupId)
                 .param("now", now)
@@ -516,14 +528,15 @@ public class DeliveryRepository {
 
     /** Deletes the deliveries of the given channels from the given consumer groups; returns how many. */
     public int purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return QueuePartition.of(queue.id(), List.of()).sql(jdbc, PURGE_CHANNEL)
+        return QueuePartition.of(queue.id(), List.of())
+                .sql(jdbc, PURGE_CHANNEL)
                 .param("consumerGroupId", ints(consumerGroups, ConsumerGroup::id))
                 .param("bucket", ints(channels, Channel::bucket))
                 .param("channel", texts(channels, Channel::name))
                 .update();
     }
 
-    /** The buckets of channels that have a visible delivery, by the ID of their consumer group. */
+    /** Returns the channel buckets that have a visible delivery, by consumer group ID. */
     Map<Integer, Set<Integer>> visibleChannels(List<ClaimRequest> requests, Times times) {
         Map<Integer, Set<Integer>> buckets = new HashMap<>();
         for (QueuePartition<ClaimRequest> part :

@@ -28,7 +28,7 @@ public record DeliveryRow(
         byte @Nullable [] attributes,
         byte[] body) {
 
-    /** Reads columns that are in the order of the components. */
+    /** Maps a row of {@code delivery}. */
     public static DeliveryRow read(ResultSet row, int number) throws SQLException {
         return new DeliveryRow(
                 row.getInt("bucket"),

@@ -1,13 +1,13 @@
 package dev.polyqueue.engine.message.standard;
 
-import dev.polyqueue.engine.message.MessageSql;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.Watermarks.Scan;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 class FairQueueRepository {
 
-    /** How many deliveries of a minute are compared by age, beyond those that are wanted. Other nodes may have locked some. */
+    /** The number of extra candidates to read in each minute, because other servers may have locked some. */
     private static final int SPARE_CANDIDATES = 256;
 
     /** Only the message groups with the most messages in flight are counted one by one. */
@@ -32,7 +32,8 @@ class FairQueueRepository {
      * Counts the messages in flight of the largest message groups. Each row also has the total of the whole queue,
      * because the window function runs before the limit.
      */
-    private static final String COUNT_IN_FLIGHT = MessageSql.expand("""
+    private static final String COUNT_IN_FLIGHT = MessageSql.expand(
+            """
             SELECT coalesce(message_group_hash, ${noMessageGroup}) AS message_group_hash, count(*) AS in_flight,
                    sum(count(*)) OVER () AS total
             FROM delivery
@@ -95,8 +96,11 @@ class FairQueueRepository {
             LIMIT :limit
             """, Map.of("minute", MINUTE_MILLIS));
 
-    /** @param firstVisibleAt if it is the first of its bucket, no delivery of the wanted groups became visible earlier */
-    record Found(Locked row, long firstVisibleAt) {}
+    /**
+     * @param firstVisibleAt in the first result of a bucket, a time before which no delivery of the wanted groups
+     *     became visible
+     */
+    record Found(LockedDelivery row, long firstVisibleAt) {}
 
     private final JdbcClient jdbc;
     private final long maxMessageBytes;
@@ -123,10 +127,10 @@ class FairQueueRepository {
     }
 
     /**
-     * Locks the oldest visible deliveries of some message groups that nobody else has locked, the first bucket first. If hundreds of
-     * several groups became visible within a minute, they may be any of that minute.
+     * Locks the oldest visible deliveries of some message groups, bucket by bucket. If hundreds from several groups
+     * became visible in the same minute, their order within that minute is not kept.
      *
-     * @param start the time from which to read a bucket
+     * @param start gives the time from which to read each bucket
      */
     List<Found> lockVisible(
             ClaimRequest request,
@@ -146,7 +150,7 @@ class FairQueueRepository {
                 .param("candidates", limit + SPARE_CANDIDATES)
                 .param("maxMessageBytes", maxMessageBytes)
                 .param("limit", limit)
-                .query((row, n) -> new Found(Locked.read(request, row), row.getLong("first_visible_at")))
+                .query((row, n) -> new Found(LockedDelivery.read(request, row), row.getLong("first_visible_at")))
                 .list();
     }
 }

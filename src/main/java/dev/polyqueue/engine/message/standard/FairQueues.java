@@ -1,12 +1,11 @@
 package dev.polyqueue.engine.message.standard;
 
 import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.Watermarks;
 import dev.polyqueue.engine.message.Watermarks.Scan;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.message.standard.FairQueueRepository.Found;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.springframework.stereotype.Component;
 
-/** Gives {@link FairOrder} what it needs from the database. */
+/** Runs {@link FairOrder} against the database. */
 @Component
 class FairQueues {
 
@@ -34,13 +33,17 @@ class FairQueues {
      *
      * @param oldest begins with the oldest delivery that has a message group
      */
-    List<Locked> choose(
-            ClaimRequest request, long now, List<Locked> oldest, int wanted, Predicate<Locked> isDeliverable) {
+    List<LockedDelivery> choose(
+            ClaimRequest request,
+            long now,
+            List<LockedDelivery> oldest,
+            int wanted,
+            Predicate<LockedDelivery> isDeliverable) {
         InFlightCounts counts =
                 inFlight.get(request.consumerGroup().id(), now, () -> repository.countInFlight(request, now));
         DeliveryKey first = oldest.get(0).key();
         return new FairOrder(counts, isDeliverable, groups -> {
-                    List<Locked> locked = lock(request, now, first, groups, wanted);
+                    List<LockedDelivery> locked = lock(request, now, first, groups, wanted);
                     return locked.size() == wanted && !locked.stream().allMatch(isDeliverable)
                             ? lock(request, now, first, groups, wanted + ClaimResult.MAX_REMOVALS)
                             : locked;
@@ -48,8 +51,9 @@ class FairQueues {
                 .choose(oldest, wanted);
     }
 
-    /** @param first nothing before it can be locked */
-    private List<Locked> lock(ClaimRequest request, long now, DeliveryKey first, List<HashRange> groups, int limit) {
+    /** @param first the oldest grouped delivery that could be locked, where the scan can start */
+    private List<LockedDelivery> lock(
+            ClaimRequest request, long now, DeliveryKey first, List<HashRange> groups, int limit) {
         List<Scan> scans = BUCKETS.subList(BUCKETS.indexOf(first.bucket()), BUCKETS.size()).stream()
                 .map(bucket -> watermarks.begin(request, bucket, groups))
                 .toList();

@@ -7,13 +7,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Bounds the cost of counting the messages in flight. Every claim counts them, unless the queue is busy: then a count is used again for
- * twenty times as long as it took. Meanwhile it includes the claims of this node, but neither deletions nor the claims of others, so a
+ * Bounds the cost of counting the messages in flight. Normally every claim on a fair queue counts them. For a busy
+ * queue, a count is reused for twenty times as long as it took. Meanwhile only this server's claims update it, so a
  * group may turn noisy or quiet that much later.
  */
 final class InFlightCache {
 
-    /** A queue is busy with more messages in flight, or after more were claimed, because deleted ones stay in the index for a while. */
+    /**
+     * A queue is busy if more messages than this are in flight or were claimed. Claimed ones count because their index
+     * entries outlive their deletion.
+     */
     static final int BUSY_MESSAGES = 1_000;
 
     static final int REUSE_FACTOR = 20;
@@ -22,9 +25,9 @@ final class InFlightCache {
     private static final int MAX_QUEUES = 1_000;
 
     /**
-     * @param counted the total before claims added to it
-     * @param claimedBefore how many this node has claimed before the count
-     * @param countedAt epoch milliseconds by the clock of the account
+     * @param counted the total when it was counted, before claims added to it
+     * @param claimedBefore the number of messages that this server had claimed before the count
+     * @param countedAt epoch milliseconds by the account's clock
      */
     private record Entry(InFlightCounts counts, long counted, long claimedBefore, long countedAt, long dueNanos) {
 
@@ -44,7 +47,10 @@ final class InFlightCache {
         this.nanoTime = nanoTime;
     }
 
-    /** The counts, to which the caller adds what it claims. A consumer group has one claim at a time, so they need no lock. */
+    /**
+     * Returns the counts, to which the caller adds what it claims. They need no lock, because a consumer group runs one
+     * claim at a time.
+     */
     InFlightCounts get(int consumerGroupId, long now, Supplier<InFlightCounts> count) {
         Entry last = entries.getIfPresent(consumerGroupId);
         long start = nanoTime.getAsLong();

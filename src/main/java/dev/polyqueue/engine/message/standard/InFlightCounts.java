@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How many messages of a queue are in flight, in all and of its largest message groups, which are known by their hashes. Tells which
- * groups are noisy (SQS contract section 5.11).
+ * The number of messages in flight, for a whole queue and for its largest message groups, which are identified by their
+ * hashes. Decides which groups are noisy (SQS contract section 5.11).
  */
 final class InFlightCounts {
 
-    /** Leaves room for all groups of one claim beside those that were counted. */
+    /** Enough for the counted groups and for all groups that one claim can add. */
     private static final int MAX_GROUPS = 512;
 
     private final Map<Long, Long> byGroup;
@@ -33,7 +33,7 @@ final class InFlightCounts {
         return byGroup.getOrDefault(group, 0L);
     }
 
-    /** Counts one more message. Each one without a group is a tenant of its own, so these are never noisy. */
+    /** Counts one more message. A message without a group is a tenant of its own, and so is never noisy. */
     void add(long group) {
         total++;
         if (group != NewDelivery.NO_MESSAGE_GROUP && (byGroup.size() < MAX_GROUPS || byGroup.containsKey(group))) {

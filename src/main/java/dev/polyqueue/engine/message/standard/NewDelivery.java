@@ -1,7 +1,6 @@
 package dev.polyqueue.engine.message.standard;
 
 import dev.polyqueue.engine.message.Buckets;
-import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.NewMessage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +28,10 @@ public record NewDelivery(
 
     public static final long NO_MESSAGE_GROUP = 0;
 
-    /** From 1 to 2^62. Groups with the same hash would share their turn in a fair queue, and nothing else. */
+    /**
+     * Hashes a message's group to a number from 1 to 2^62. A collision would only make two groups share their turn in a
+     * fair queue.
+     */
     static long messageGroupHash(NewMessage message) {
         String group = message.messageGroup();
         if (group == null || message.bucket() != Buckets.GROUPED) {

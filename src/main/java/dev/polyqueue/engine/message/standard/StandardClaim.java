@@ -10,7 +10,7 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks;
 import dev.polyqueue.engine.message.Watermarks.Scan;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,17 +25,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One claim on a standard queue. Locks the next visible deliveries, and hides those that it delivers. Those in its way that have expired
- * or were received too often, it deletes or moves to the dead-letter queue.
+ * One claim on a standard queue. It locks the next visible deliveries and hides those that it delivers. On the way, it
+ * deletes expired messages, and moves those that were received too often to the dead-letter queue.
  *
- * <p>The claims of a batch share their statements, so {@link StandardMessages#claim} takes them through the same steps until each is
- * done: {@link #nextSearch}, {@link #choose}, {@link #deliver}.
+ * <p>The claims of a batch share their statements. So {@link StandardMessages#claim} takes all of them through the same
+ * steps until each is done: {@link #nextSearch}, {@link #select}, {@link #deliver}.
  */
 final class StandardClaim {
 
-    /** In the order in which they are read. Those of fair queues come first, so that a claim notices if they are in use. */
-    private static final List<Integer> PLAIN_BUCKETS = List.of(
-            Buckets.GROUPED_RECEIVED, Buckets.GROUPED, Buckets.RECEIVED, Buckets.DEFAULT);
+    /**
+     * The buckets of an SQS queue, in reading order. Those with message groups come first, so that a claim notices a
+     * fair queue without a further statement.
+     */
+    private static final List<Integer> SQS_BUCKETS =
+            List.of(Buckets.GROUPED_RECEIVED, Buckets.GROUPED, Buckets.RECEIVED, Buckets.DEFAULT);
 
     private static final List<Integer> UNGROUPED_BUCKETS = List.of(Buckets.RECEIVED, Buckets.DEFAULT);
 
@@ -49,25 +52,28 @@ final class StandardClaim {
     private final Bucketing bucketing;
     private final long now;
     private final ClaimBudget budget;
-    private final List<List<Delivery>> shares = new ArrayList<>();
+    private final List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
     private final List<Long> expired = new ArrayList<>();
     private final List<Long> deadLettered = new ArrayList<>();
     private @Nullable DeadLetterTarget target;
     private long bytes;
 
-    /** Whether it has stopped although more messages may be visible. */
+    /** Whether the claim has stopped although more messages may be visible. */
     private boolean stopped;
 
-    /** What is left to read. Each element is the buckets of one search. */
-    private final List<List<Integer>> open = new ArrayList<>();
+    /** The searches that may still find messages, each as a list of buckets. Only channels make for more than one. */
+    private final List<List<Integer>> remainingSearches = new ArrayList<>();
 
-    /** The element of {@link #open} that the current search reads. */
-    private int current;
+    /** The index of the current search in {@link #remainingSearches}. */
+    private int currentSearch;
 
-    /** The number of shares after the current search, if each of its receivers gets something. */
-    private int goal;
+    /** The number of receivers that will have been served after the current search, if it finds enough. */
+    private int receiversAfterSearch;
 
-    /** @param channelBuckets those of its consumer group with a visible delivery, if it {@link #takesAnyChannel} */
+    /**
+     * @param channelBuckets the channel buckets with a visible delivery; needed only if the request
+     *     {@link #takesAnyChannel}
+     */
     StandardClaim(
             DeliveryRepository deliveries,
             FairQueues fairQueues,
@@ -84,14 +90,17 @@ final class StandardClaim {
         this.now = now;
         this.budget = budget;
         this.target = request.deadLetters().get();
-        open.add(firstBuckets());
+        remainingSearches.add(firstBuckets());
         if (takesAnyChannel(request)) {
-            channelBuckets.forEach(bucket -> open.add(List.of(bucket)));
+            channelBuckets.forEach(bucket -> remainingSearches.add(List.of(bucket)));
             begin(Buckets.DEFAULT); // lowers its watermark, even if other buckets satisfy this claim
         }
     }
 
-    /** Whether each of its receivers gets messages of a single channel, or without one, chosen at random among those available. */
+    /**
+     * Whether the request is for any channel. Each receiver then gets the messages of one channel chosen at random,
+     * where "no channel" counts as a channel.
+     */
     static boolean takesAnyChannel(ClaimRequest request) {
         return request.channel() == null && request.queue().settings().bucketing() == Bucketing.CHANNEL;
     }
@@ -101,7 +110,7 @@ final class StandardClaim {
         return switch (bucketing) {
             case CHANNEL -> List.of(channel == null ? Buckets.DEFAULT : channel.bucket());
             case PRIORITY -> PRIORITY_BUCKETS;
-            case NONE -> PLAIN_BUCKETS;
+            case NONE -> SQS_BUCKETS;
         };
     }
 
@@ -110,25 +119,28 @@ final class StandardClaim {
     }
 
     boolean isDone() {
-        return stopped || open.isEmpty() || shares.size() == request.limits().length;
+        return stopped || remainingSearches.isEmpty() || deliveriesByReceiver.size() == request.limits().length;
     }
 
-    /** Where to look for the messages of the next receivers. */
-    Search nextSearch() {
-        current = ThreadLocalRandom.current().nextInt(open.size());
-        goal = open.size() == 1 ? request.limits().length : shares.size() + 1;
+    /** Returns the search for the receivers that are served next. */
+    BucketSearch nextSearch() {
+        currentSearch = ThreadLocalRandom.current().nextInt(remainingSearches.size());
+        receiversAfterSearch =
+                remainingSearches.size() == 1 ? request.limits().length : deliveriesByReceiver.size() + 1;
         return search(
-                open.get(current),
-                Arrays.stream(request.limits(), shares.size(), goal).sum());
+                remainingSearches.get(currentSearch),
+                Arrays.stream(request.limits(), deliveriesByReceiver.size(), receiversAfterSearch)
+                        .sum());
     }
 
-    private Search search(List<Integer> buckets, int wanted) {
-        return new Search(request, buckets.stream().map(this::begin).toList(), now, wanted);
+    private BucketSearch search(List<Integer> buckets, int wanted) {
+        return new BucketSearch(request, buckets.stream().map(this::begin).toList(), now, wanted);
     }
 
     /**
-     * Dead letters of OCI keep their position when they arrive. And a claim for any channel does not read them all, so it could not
-     * pass on to their watermarks what it was told about late commits.
+     * Begins the scan of a bucket. Two cases cannot use a watermark. In a dead-letter group, messages arrive with their
+     * old position. And a claim for any channel does not visit every channel, so it could not lower all their
+     * watermarks after a late commit.
      */
     private Scan begin(int bucket) {
         Channel channel = request.channel();
@@ -138,68 +150,76 @@ final class StandardClaim {
         return watermarks.begin(request, bucket, channel == null ? List.of() : List.of(channel));
     }
 
-    /** The deliveries to claim, in the order of the response. That is the order of sending, unless buckets or noisy groups decide. */
-    List<Chosen> choose(Search search, List<Locked> found) {
+    /**
+     * Selects the deliveries to claim from those that a search has locked, in the order of the response. That is the
+     * order of sending, unless priorities, channels or noisy groups decide.
+     */
+    List<SelectedDelivery> select(BucketSearch search, List<LockedDelivery> found) {
         int wanted = search.limit();
-        List<Locked> locked = reachPastObstacles(search, found);
+        List<LockedDelivery> locked = lockMoreIfUndeliverable(search, found);
         boolean fair = locked.size() >= wanted && locked.get(0).hasMessageGroup();
         if (fair) {
-            Search ungrouped = search(UNGROUPED_BUCKETS, wanted);
-            List<Locked> oldest = Stream.concat(
-                            locked.stream().filter(Locked::hasMessageGroup),
-                            reachPastObstacles(ungrouped, lock(ungrouped)).stream())
+            BucketSearch ungrouped = search(UNGROUPED_BUCKETS, wanted);
+            List<LockedDelivery> oldest = Stream.concat(
+                            locked.stream().filter(LockedDelivery::hasMessageGroup),
+                            lockMoreIfUndeliverable(ungrouped, lock(ungrouped)).stream())
                     .toList();
             locked = fairQueues.choose(request, now, oldest, wanted, this::isDeliverable);
         }
-        Stream<DeliveryKey> keys = deliverable(locked, wanted).stream();
+        Stream<DeliveryKey> keys = selectDeliverable(locked, wanted).stream();
         return (bucketing == Bucketing.NONE && !fair ? keys.sorted(Comparator.comparingLong(DeliveryKey::id)) : keys)
-                .map(key -> new Chosen(key, request, now))
+                .map(key -> new SelectedDelivery(key, request, now))
                 .toList();
     }
 
     /**
-     * Adds a share for each receiver of the current search that gets something. A chosen delivery can be missing if Citus has moved the
-     * shard and left the lock behind. Somebody else has then claimed it, and the next claim goes on.
+     * Divides the claimed messages among the receivers of the current search.
+     *
+     * <p>A selected delivery can be missing if Citus has moved the shard and left the lock behind. Another claim then
+     * has it, and the next claim continues.
      */
-    void deliver(List<Chosen> chosen, Map<DeliveryId, DeliveryRow> rows) {
-        List<Delivery> claimed = chosen.stream()
+    void deliver(List<SelectedDelivery> selected, Map<DeliveryId, DeliveryRow> rows) {
+        List<Delivery> claimed = selected.stream()
                 .map(each -> rows.get(each.key().deliveryId()))
                 .filter(Objects::nonNull)
                 .map(row ->
                         request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now))
                 .toList();
-        stopped |= claimed.size() < chosen.size();
+        stopped |= claimed.size() < selected.size();
         for (int from = 0; from < claimed.size(); ) {
-            int to = Math.min(from + request.limits()[shares.size()], claimed.size());
-            shares.add(List.copyOf(claimed.subList(from, to)));
+            int to = Math.min(from + request.limits()[deliveriesByReceiver.size()], claimed.size());
+            deliveriesByReceiver.add(List.copyOf(claimed.subList(from, to)));
             from = to;
         }
-        if (shares.size() < goal) {
-            open.remove(current);
+        if (deliveriesByReceiver.size() < receiversAfterSearch) {
+            remainingSearches.remove(currentSearch);
         }
     }
 
-    /** What it has done, once it {@link #isDone}. */
+    /** Returns the result, once the claim {@link #isDone}. */
     ClaimResult result() {
-        while (!stopped && shares.size() < request.limits().length) {
-            shares.add(List.of());
+        while (!stopped && deliveriesByReceiver.size() < request.limits().length) {
+            deliveriesByReceiver.add(List.of());
         }
-        return new ClaimResult(shares, bytes, expired, deadLettered, target);
+        return new ClaimResult(deliveriesByReceiver, bytes, expired, deadLettered, target);
     }
 
-    /** Records how far a search has come. If it has found what cannot be delivered, there may be much more of that, so it locks more. */
-    private List<Locked> reachPastObstacles(Search search, List<Locked> found) {
+    /**
+     * Records the watermarks of a search. If it found expired messages or dead letters, there may be many more of them,
+     * so it locks a larger number of rows.
+     */
+    private List<LockedDelivery> lockMoreIfUndeliverable(BucketSearch search, List<LockedDelivery> found) {
         recordWatermarks(search.scans(), found, search.limit());
         return found.size() == search.limit() && !found.stream().allMatch(this::isDeliverable)
                 ? lock(search.withLimit(search.limit() + ClaimResult.MAX_REMOVALS))
                 : found;
     }
 
-    private List<Locked> lock(Search search) {
+    private List<LockedDelivery> lock(BucketSearch search) {
         return Objects.requireNonNull(deliveries.lockVisible(List.of(search)).get(search));
     }
 
-    private void recordWatermarks(List<Scan> scans, List<Locked> locked, int limit) {
+    private void recordWatermarks(List<Scan> scans, List<LockedDelivery> locked, int limit) {
         int read = 0;
         for (int i = 0; i < scans.size() && read < limit; i++) {
             Scan scan = scans.get(i);
@@ -211,32 +231,30 @@ final class StandardClaim {
                 scan.foundNothing(now);
             } else {
                 DeliveryKey key = locked.get(first).key();
-                scan.found(
-                        key.visibleAt(),
-                        bucketing == Bucketing.CHANNEL ? 0 : key.id(),
-                        now); // a released one may have any ID
+                // In a channel, a released message can return to this time with a lower ID.
+                scan.found(key.visibleAt(), bucketing == Bucketing.CHANNEL ? 0 : key.id(), now);
             }
         }
     }
 
-    /** Returns the deliveries to claim, and removes those before them that must not be delivered. */
-    private List<DeliveryKey> deliverable(List<Locked> locked, int wanted) {
+    /** Returns the deliveries to claim, and removes the expired messages and dead letters that come before them. */
+    private List<DeliveryKey> selectDeliverable(List<LockedDelivery> locked, int wanted) {
         LockResult targetLock = locked.stream().anyMatch(this::isExhausted)
                 ? tryLock(Objects.requireNonNull(target))
                 : LockResult.LOCKED;
         if (targetLock == LockResult.GONE) {
             target = null; // so the messages are delivered instead
         }
-        List<DeliveryKey> chosen = new ArrayList<>();
-        List<DeliveryKey> tooOld = new ArrayList<>();
+        List<DeliveryKey> selected = new ArrayList<>();
+        List<DeliveryKey> expiredKeys = new ArrayList<>();
         List<DeliveryKey> exhausted = new ArrayList<>();
         long removedBytes = 0;
-        for (Locked row : locked) {
-            if (chosen.size() == wanted || removedBytes >= ClaimResult.MAX_REMOVED_BYTES) {
+        for (LockedDelivery row : locked) {
+            if (selected.size() == wanted || removedBytes >= ClaimResult.MAX_REMOVED_BYTES) {
                 break;
             }
             if (isExpired(row)) {
-                tooOld.add(row.key());
+                expiredKeys.add(row.key());
                 removedBytes += row.bytes();
             } else if (isExhausted(row)) {
                 if (targetLock == LockResult.LOCKED) {
@@ -244,7 +262,7 @@ final class StandardClaim {
                     removedBytes += row.bytes();
                 }
             } else if (row.bytes() <= budget.left() && (bytes == 0 || row.bytes() <= request.maxBytes() - bytes)) {
-                chosen.add(row.key());
+                selected.add(row.key());
                 bytes += row.bytes();
                 budget.spend(row.bytes());
             } else {
@@ -252,18 +270,18 @@ final class StandardClaim {
                 break;
             }
         }
-        remove(tooOld, exhausted);
-        return chosen;
+        remove(expiredKeys, exhausted);
+        return selected;
     }
 
     private LockResult tryLock(DeadLetterTarget deadLetters) {
         return deadLetters.onTimeout() ? LockResult.BUSY : deliveries.tryLock(deadLetters);
     }
 
-    private void remove(List<DeliveryKey> tooOld, List<DeliveryKey> exhausted) {
-        if (!tooOld.isEmpty()) {
-            deliveries.delete(tooOld);
-            tooOld.forEach(key -> expired.add(key.id()));
+    private void remove(List<DeliveryKey> expiredKeys, List<DeliveryKey> exhausted) {
+        if (!expiredKeys.isEmpty()) {
+            deliveries.delete(expiredKeys);
+            expiredKeys.forEach(key -> expired.add(key.id()));
             stopped = true;
         }
         if (!exhausted.isEmpty()) {
@@ -273,15 +291,15 @@ final class StandardClaim {
         }
     }
 
-    private boolean isDeliverable(Locked row) {
+    private boolean isDeliverable(LockedDelivery row) {
         return !isExpired(row) && !isExhausted(row);
     }
 
-    private boolean isExpired(Locked row) {
+    private boolean isExpired(LockedDelivery row) {
         return request.isExpired(target, row.sentAt(), row.key().visibleAt(), row.receives(), now);
     }
 
-    private boolean isExhausted(Locked row) {
+    private boolean isExhausted(LockedDelivery row) {
         return target != null && row.receives() >= target.maxReceiveCount();
     }
 }

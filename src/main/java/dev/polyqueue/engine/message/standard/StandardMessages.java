@@ -10,7 +10,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.Watermarks;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -80,7 +80,10 @@ public class StandardMessages {
         return new StandardSettlement(deliveries, settlements).run();
     }
 
-    /** Runs claims with two statements for all of them, unless channels, fair queues, dead letters or expired messages need more. */
+    /**
+     * Runs claims. Together they need two statements, unless channels, fair queues, dead letters or expired messages
+     * need more.
+     */
     public List<ClaimResult> claim(List<ClaimRequest> requests, Times times, ClaimBudget budget) {
         Map<Integer, Set<Integer>> channels = deliveries.visibleChannels(
                 requests.stream().filter(StandardClaim::takesAnyChannel).toList(), times);
@@ -94,32 +97,36 @@ public class StandardMessages {
                         times.of(request.queue().account()),
                         budget))
                 .toList();
-        for (List<StandardClaim> next = next(claims); !next.isEmpty(); next = next(claims)) {
-            advance(next);
+        for (List<StandardClaim> next = unfinished(claims); !next.isEmpty(); next = unfinished(claims)) {
+            lockAndClaim(next);
         }
         return claims.stream().map(StandardClaim::result).toList();
     }
 
-    /** One of each consumer group, because a transaction does not skip the rows that it has locked itself. */
-    private static List<StandardClaim> next(List<StandardClaim> claims) {
+    /**
+     * Returns at most one unfinished claim for each consumer group, because {@code SKIP LOCKED} does not skip rows that
+     * the same transaction has locked.
+     */
+    private static List<StandardClaim> unfinished(List<StandardClaim> claims) {
         Set<Integer> consumerGroups = new HashSet<>();
         return claims.stream()
                 .filter(claim -> !claim.isDone() && consumerGroups.add(claim.consumerGroupId()))
                 .toList();
     }
 
-    private void advance(List<StandardClaim> claims) {
-        List<Search> searches = claims.stream().map(StandardClaim::nextSearch).toList();
-        Map<Search, List<Locked>> locked = deliveries.lockVisible(searches);
-        List<List<Chosen>> chosen = new ArrayList<>();
+    private void lockAndClaim(List<StandardClaim> claims) {
+        List<BucketSearch> searches =
+                claims.stream().map(StandardClaim::nextSearch).toList();
+        Map<BucketSearch, List<LockedDelivery>> locked = deliveries.lockVisible(searches);
+        List<List<SelectedDelivery>> selected = new ArrayList<>();
         for (int i = 0; i < claims.size(); i++) {
-            Search search = searches.get(i);
-            chosen.add(claims.get(i).choose(search, Objects.requireNonNull(locked.get(search))));
+            BucketSearch search = searches.get(i);
+            selected.add(claims.get(i).select(search, Objects.requireNonNull(locked.get(search))));
         }
         Map<DeliveryId, DeliveryRow> rows =
-                deliveries.claim(chosen.stream().flatMap(List::stream).toList());
+                deliveries.claim(selected.stream().flatMap(List::stream).toList());
         for (int i = 0; i < claims.size(); i++) {
-            claims.get(i).deliver(chosen.get(i), rows);
+            claims.get(i).deliver(selected.get(i), rows);
         }
     }
 

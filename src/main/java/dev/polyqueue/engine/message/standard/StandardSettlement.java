@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Settles deliveries. Looks for each at the key in its receipt and then, if the receipt is still valid, where it has moved since. */
+/**
+ * Deletes deliveries or changes their visibility. It looks for each at the position in its receipt. If the delivery has
+ * moved and the receipt is still valid, it follows {@code moved_delivery}.
+ */
 final class StandardSettlement {
 
     private static final int MAX_MOVES = 100;
@@ -35,7 +38,7 @@ final class StandardSettlement {
                 .toList();
     }
 
-    /** If several are for the same delivery, they run one after another, each on what the previous one has left. */
+    /** Settlements of the same delivery run one after another, so that each sees the result of the previous one. */
     private void settle(List<Settlement> sameKind) {
         List<Settlement> remaining = sameKind.stream()
                 .filter(each -> !each.rule().needsInFlight() || each.receipt().visibleAt() > each.now())
@@ -53,7 +56,7 @@ final class StandardSettlement {
         }
     }
 
-    /** Follows deliveries that others keep receiving or hiding, until each is settled or gone. */
+    /** Settles distinct deliveries. Follows those that others keep moving, until each is settled or gone. */
     private void settleDistinct(Map<DeliveryId, Settlement> open) {
         Set<DeliveryKey> tried = new HashSet<>();
         List<DeliveryKey> keys =
@@ -65,7 +68,7 @@ final class StandardSettlement {
             }
             tried.addAll(keys);
             apply(keys.stream().sorted(DeliveryKey.ORDER).toList(), open);
-            open.values().removeIf(each -> each.rule().needsInFlight()); // valid for one key only
+            open.values().removeIf(each -> each.rule().needsInFlight()); // such a receipt does not follow a move
             keys = open.isEmpty()
                     ? List.of()
                     : deliveries.findMoved(open.keySet()).stream()
@@ -75,7 +78,7 @@ final class StandardSettlement {
         }
     }
 
-    /** Deletes or hides the deliveries with the given keys, and closes the settlements of those that were found. */
+    /** Deletes or hides the deliveries with the given keys, and removes those that it found from {@code open}. */
     private void apply(List<DeliveryKey> keys, Map<DeliveryId, Settlement> open) {
         boolean deletes = settlementAt(keys.get(0), open).deletes();
         Set<DeliveryId> found = deletes

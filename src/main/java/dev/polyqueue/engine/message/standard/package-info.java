@@ -1,6 +1,6 @@
 /**
- * The messages of standard queues: one row in {@code delivery} for each message and consumer group. Everything here runs in a
- * transaction of the caller.
+ * The messages of standard queues: one row in {@code delivery} for each message and consumer group. Everything here
+ * runs in the caller's transaction.
  */
 @NullMarked
 package dev.polyqueue.engine.message.standard;

@@ -1,11 +1,11 @@
 package dev.polyqueue.platform.database.citus;
 
-import java.util.Optional;
 import dev.polyqueue.engine.transaction.Outage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,35 +45,38 @@ public final class CitusSetup {
     }
 
     /**
-     * Checks that the database is a coordinator, and that the nodes belong to its cluster. A node that is down is no
-     * mistake.
+     * Checks that the database is a coordinator, and that the nodes belong to its cluster. A node that is down does not
+     * prevent startup.
      *
      * @param database names the database in messages
      * @param connection a connection to the database
      * @param nodes hosts with optional ports
      * @return a message for the operator about the first mistake; empty if there is none
      */
-    public static Optional<String> findMistake(String database, Connection connection, List<String> nodes, NodeConnector connector) {
+    public static Optional<String> findMistake(
+            String database, Connection connection, List<String> nodes, NodeConnector connector) {
         if (!nodes.isEmpty() && !isInstalled(connection)) {
             return Optional.of("POLYQUEUE_DATABASE_NODES is set, but the database " + database
                     + " does not have the extension citus. Create it there, or remove the setting.");
         }
         List<Member> members = members(connection);
         if (!members.isEmpty() && !members.get(0).coordinator()) {
-            return Optional.of(
-                    "The Citus cluster of " + database + " does not know its coordinator. "
-                            + "Run SELECT citus_set_coordinator_host('host', port) on the coordinator, and point "
-                            + "POLYQUEUE_DATABASE_URL at it.");
+            return Optional.of("The Citus cluster of " + database + " does not know its coordinator. "
+                    + "Run SELECT citus_set_coordinator_host('host', port) on the coordinator, and point "
+                    + "POLYQUEUE_DATABASE_URL at it.");
         }
         if (!members.isEmpty() && !members.get(0).self()) {
             return Optional.of("The database " + database + " is a Citus worker. Point "
                     + "POLYQUEUE_DATABASE_URL at the coordinator, which it knows as "
                     + members.get(0).address() + ". Workers belong in POLYQUEUE_DATABASE_NODES.");
         }
-        return nodes.stream().flatMap(node -> checkNode(database, node, members, connector).stream()).findFirst();
+        return nodes.stream()
+                .flatMap(node -> checkNode(database, node, members, connector).stream())
+                .findFirst();
     }
 
-    private static Optional<String> checkNode(String database, String node, List<Member> members, NodeConnector connector) {
+    private static Optional<String> checkNode(
+            String database, String node, List<Member> members, NodeConnector connector) {
         String named = "The node " + node + " of POLYQUEUE_DATABASE_NODES";
         try (Connection connection = connector.connect(node, NODE_TIMEOUT)) {
             List<Member> known = members(connection);

@@ -1,10 +1,9 @@
 package dev.polyqueue.engine.message.standard;
 
-import dev.polyqueue.engine.message.Buckets;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.message.Channel;
-import dev.polyqueue.engine.message.standard.DeliveryRepository.Locked;
+import dev.polyqueue.engine.message.Buckets;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +22,7 @@ class FairOrderTest {
     private static final long NOISY = 5;
     private static final long QUIET = 7;
 
-    private final List<Locked> visible = new ArrayList<>();
+    private final List<LockedDelivery> visible = new ArrayList<>();
     private int searches;
 
     @ParameterizedTest
@@ -74,7 +73,7 @@ class FairOrderTest {
         send(QUIET, 1);
         InFlightCounts counts = new InFlightCounts(50, Map.of(NOISY, 50L));
 
-        List<Locked> rows =
+        List<LockedDelivery> rows =
                 new FairOrder(counts, row -> row.key().id() > 0, groups -> search(groups, 1)).choose(head(1), 1);
 
         assertThat(rows).containsExactly(visible.get(0), visible.get(100));
@@ -101,13 +100,13 @@ class FairOrderTest {
         }
     }
 
-    private List<Locked> oneByOne(int wanted, InFlightCounts counts) {
-        List<Locked> left = new ArrayList<>(visible);
-        List<Locked> received = new ArrayList<>();
+    private List<LockedDelivery> oneByOne(int wanted, InFlightCounts counts) {
+        List<LockedDelivery> left = new ArrayList<>(visible);
+        List<LockedDelivery> received = new ArrayList<>();
         while (received.size() < wanted && !left.isEmpty()) {
             List<Long> noisy = counts.noisy();
-            Locked next = left.get(0);
-            for (Locked row : left) {
+            LockedDelivery next = left.get(0);
+            for (LockedDelivery row : left) {
                 if (noisy.indexOf(row.messageGroupHash()) < noisy.indexOf(next.messageGroupHash())) {
                     next = row;
                 }
@@ -122,32 +121,33 @@ class FairOrderTest {
     private void send(long group, int messages) {
         int bucket = group == NONE ? Buckets.DEFAULT : Buckets.GROUPED;
         for (int i = 0; i < messages; i++) {
-            visible.add(new Locked(new DeliveryKey(1, 1, bucket, 0, visible.size(), 0), 0, 0, 0, group));
+            visible.add(new LockedDelivery(new DeliveryKey(1, 1, bucket, 0, visible.size(), 0), 0, 0, 0, group));
         }
     }
 
-    private List<Locked> choose(int wanted, long total, Map<Long, Long> inFlight) {
+    private List<LockedDelivery> choose(int wanted, long total, Map<Long, Long> inFlight) {
         return new FairOrder(new InFlightCounts(total, inFlight), row -> true, groups -> search(groups, wanted))
                 .choose(head(wanted), wanted);
     }
 
-    private List<Locked> head(int wanted) {
-        return Stream.concat(oldest(Locked::hasMessageGroup, wanted), oldest(row -> !row.hasMessageGroup(), wanted))
+    private List<LockedDelivery> head(int wanted) {
+        return Stream.concat(
+                        oldest(LockedDelivery::hasMessageGroup, wanted), oldest(row -> !row.hasMessageGroup(), wanted))
                 .toList();
     }
 
-    private List<Locked> search(List<HashRange> groups, int wanted) {
+    private List<LockedDelivery> search(List<HashRange> groups, int wanted) {
         searches++;
-        Predicate<Locked> inRange = row -> groups.stream()
+        Predicate<LockedDelivery> inRange = row -> groups.stream()
                 .anyMatch(range -> range.low() <= row.messageGroupHash() && row.messageGroupHash() <= range.high());
         return oldest(inRange, wanted).toList();
     }
 
-    private Stream<Locked> oldest(Predicate<Locked> condition, int wanted) {
+    private Stream<LockedDelivery> oldest(Predicate<LockedDelivery> condition, int wanted) {
         return visible.stream().filter(condition).limit(wanted);
     }
 
-    private static List<Long> groups(List<Locked> rows) {
-        return rows.stream().map(Locked::messageGroupHash).toList();
+    private static List<Long> groups(List<LockedDelivery> rows) {
+        return rows.stream().map(LockedDelivery::messageGroupHash).toList();
     }
 }

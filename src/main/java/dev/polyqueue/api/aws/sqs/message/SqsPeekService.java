@@ -1,13 +1,12 @@
 package dev.polyqueue.api.aws.sqs.message;
 
-import dev.polyqueue.engine.message.search.MessageState;
-import dev.polyqueue.engine.message.search.MessageQueryService;
-import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
-import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.search.Browse;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessageQueryService;
+import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import java.util.Comparator;
@@ -30,7 +29,8 @@ class SqsPeekService {
 
     private static final Set<SystemAttribute> ALL = EnumSet.allOf(SystemAttribute.class);
 
-    private static final List<MessageState> STATE_ORDER = List.of(MessageState.VISIBLE, MessageState.IN_FLIGHT, MessageState.DELAYED);
+    private static final List<MessageState> STATE_ORDER =
+            List.of(MessageState.VISIBLE, MessageState.IN_FLIGHT, MessageState.DELAYED);
 
     private final MessageQueryService queries;
     private final SqsQueueFinder finder;
@@ -68,7 +68,8 @@ class SqsPeekService {
     /** The message with all attributes, and also {@code IsVisible} and {@code IsDelayed}. */
     private static ReceivedMessage shown(Queue queue, FoundMessage browsed, long now) {
         Message message = browsed.message();
-        Map<String, String> attributes = SystemAttribute.values(ALL, queue, message, browsed.receiveCount(), browsed.firstReceivedAt());
+        Map<String, String> attributes =
+                SystemAttribute.values(ALL, queue, message, browsed.receiveCount(), browsed.firstReceivedAt());
         attributes.put("IsVisible", Boolean.toString(browsed.state(now) == MessageState.VISIBLE));
         attributes.put("IsDelayed", Boolean.toString(browsed.state(now) == MessageState.DELAYED));
         return ReceivedMessage.of(

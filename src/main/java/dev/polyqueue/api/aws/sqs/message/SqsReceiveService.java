@@ -87,11 +87,12 @@ class SqsReceiveService {
         AttributeSelection attributes = new AttributeSelection(request.messageAttributeNames());
         return ReceiveMessageResult.of(deliveries, delivery -> {
             Message message = delivery.message();
-            
+
             return ReceivedMessage.of(
                     message,
                     receipts.write(delivery.receipt()),
-                    SystemAttribute.values(systemAttributes, queue, message, delivery.receiveCount(), delivery.firstReceivedAt()),
+                    SystemAttribute.values(
+                            systemAttributes, queue, message, delivery.receiveCount(), delivery.firstReceivedAt()),
                     attributes.of(message.attributes().user()));
         });
     }

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.message;
 
-import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
+import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -75,7 +75,8 @@ enum SystemAttribute {
         return named;
     }
 
-    static Map<String, String> values(Set<SystemAttribute> wanted, Queue queue, Message message, int receiveCount, long firstReceivedAt) {
+    static Map<String, String> values(
+            Set<SystemAttribute> wanted, Queue queue, Message message, int receiveCount, long firstReceivedAt) {
         if (wanted.isEmpty()) {
             return Map.of();
         }

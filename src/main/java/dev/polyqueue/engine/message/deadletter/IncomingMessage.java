@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param sentAt epoch milliseconds from which its retention period counts
  * @param source the name of the queue that it was dead-lettered from; null if it is redriven
  */
-record Arrival(
+record IncomingMessage(
         Queue queue,
         NewMessage message,
         long id,
         long sentAt,
         @Nullable String source) {
 
-    /** Only in a FIFO queue. */
+    /** The message group; only for a FIFO queue. */
     MessageGroupKey messageGroup() {
         return MessageGroupKey.of(queue, Objects.requireNonNull(message.messageGroup()));
     }

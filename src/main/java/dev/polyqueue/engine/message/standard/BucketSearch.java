@@ -8,13 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a claim looks for visible deliveries.
+ * The buckets in which a claim looks for visible deliveries next.
  *
- * @param scans the buckets, in the order in which they are read
+ * @param scans one for each bucket, in the order in which they are read
  * @param now the time of the queue's account, in epoch milliseconds
- * @param limit how many deliveries to lock at most
+ * @param limit the maximum number of deliveries to lock
  */
-record Search(ClaimRequest request, List<Scan> scans, long now, int limit) {
+record BucketSearch(ClaimRequest request, List<Scan> scans, long now, int limit) {
 
     long queueId() {
         return request.queue().id();
@@ -36,7 +36,7 @@ record Search(ClaimRequest request, List<Scan> scans, long now, int limit) {
         return request.queue().settings().bucketing() == Bucketing.CHANNEL;
     }
 
-    Search withLimit(int newLimit) {
-        return new Search(request, scans, now, newLimit);
+    BucketSearch withLimit(int newLimit) {
+        return new BucketSearch(request, scans, now, newLimit);
     }
 }
