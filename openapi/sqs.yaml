@@ -1,4 +1,4 @@
-# The SQS dialect of Polyqueue. All actions are a POST to the root and differ only in a header, so each path item has its own
+# The SQS API of Polyqueue. All actions are a POST to the root and differ only in a header, so each path item has its own
 # URL fragment, which browsers do not send. The examples can be tried in this order.
 openapi: 3.1.0
 info:

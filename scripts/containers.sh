@@ -137,7 +137,7 @@ check "both compose files: all SDKs, kill -9 of all containers, nothing lost, no
   tests KillContainersIT
 if [[ ${1:-} == --all ]]; then
   check "built for arm64, it has PostgreSQL for arm64" other_processor
-  check "all dialects, the store and a restart on a PostgreSQL of Testcontainers" \
+  check "all APIs, the store and a restart on a PostgreSQL of Testcontainers" \
     tests PostgresContainerIT,SendIT,LifecycleIT,SettleIT,StandardQueueIT,FifoQueueIT \
     -Dpolyqueue.test.postgres=testcontainers
   if timeout 300 docker pull -q "$(awk '/image: citusdata/ { print $2; exit }' compose.citus.yml)" >"$log" 2>&1; then

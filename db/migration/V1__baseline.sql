@@ -7,7 +7,7 @@ CREATE SEQUENCE subscription_number;
 
 CREATE TABLE queue (
     id                    bigint      PRIMARY KEY,
-    dialect               text        NOT NULL CHECK (dialect IN ('SQS', 'OCI', 'MNS')),
+    provider              text        NOT NULL CHECK (provider IN ('AWS', 'OCI', 'ALIBABA')),
     account               text        NOT NULL,
     region                text        NOT NULL,
     name                  text        NOT NULL COLLATE "C",
@@ -21,12 +21,12 @@ CREATE TABLE queue (
     max_receive_count     integer,
     deduplication_scope   text        NOT NULL CHECK (deduplication_scope IN ('QUEUE', 'MESSAGE_GROUP')),
     bucketing             text        NOT NULL CHECK (bucketing IN ('NONE', 'PRIORITY', 'CHANNEL')),
-    attributes            jsonb       NOT NULL,     -- what only the dialect understands
+    attributes            jsonb       NOT NULL,     -- what only the API understands
     tags                  jsonb       NOT NULL,
     created_at            timestamptz NOT NULL,
     modified_at           timestamptz NOT NULL,
     version               bigint      NOT NULL,
-    UNIQUE (dialect, account, region, name)
+    UNIQUE (provider, account, region, name)
 );
 CREATE INDEX queue_account ON queue (account);
 
@@ -48,16 +48,16 @@ CREATE TABLE consumer_group (
 
 CREATE TABLE topic (
     id                   bigint      PRIMARY KEY,
-    dialect              text        NOT NULL CHECK (dialect IN ('SQS', 'OCI', 'MNS')),
+    provider             text        NOT NULL CHECK (provider IN ('AWS', 'OCI', 'ALIBABA')),
     account              text        NOT NULL,
     region               text        NOT NULL,
     name                 text        NOT NULL COLLATE "C",
     maximum_message_size integer     NOT NULL,
     retention_ms         bigint      NOT NULL,
-    attributes           jsonb       NOT NULL,      -- what only the dialect understands
+    attributes           jsonb       NOT NULL,      -- what only the API understands
     created_at           timestamptz NOT NULL,
     modified_at          timestamptz NOT NULL,
-    UNIQUE (dialect, account, region, name)
+    UNIQUE (provider, account, region, name)
 );
 
 CREATE TABLE subscription (
@@ -79,7 +79,7 @@ CREATE TABLE subscription (
 CREATE TABLE move_task (
     id                   text        PRIMARY KEY,
     queue_id             bigint      NOT NULL,      -- the queue that messages are moved out of
-    dialect              text        NOT NULL,
+    provider             text        NOT NULL,
     account              text        NOT NULL,
     region               text        NOT NULL,
     source               text        NOT NULL,
@@ -100,7 +100,7 @@ CREATE INDEX move_task_latest ON move_task (queue_id, started_at DESC);
 -- What an API was asked to do and reports on later. It outlives the queue that it was about.
 CREATE TABLE work_request (
     id          text        PRIMARY KEY,
-    dialect     text        NOT NULL,
+    provider    text        NOT NULL,
     account     text        NOT NULL,
     operation   text        NOT NULL,
     owner       text        NOT NULL,               -- what listings are narrowed by: the compartment
@@ -111,16 +111,16 @@ CREATE TABLE work_request (
     accepted_at timestamptz NOT NULL,
     finished_at timestamptz NOT NULL                -- may lie ahead
 );
-CREATE UNIQUE INDEX work_request_retry ON work_request (dialect, retry_scope, retry_token);
-CREATE INDEX work_request_accepted ON work_request (dialect, accepted_at);
+CREATE UNIQUE INDEX work_request_retry ON work_request (provider, retry_scope, retry_token);
+CREATE INDEX work_request_accepted ON work_request (provider, accepted_at);
 
 -- What an account says about itself and not about any of its queues, such as where MNS is to put its logs.
 CREATE TABLE account_attributes (
-    dialect    text  NOT NULL,
+    provider   text  NOT NULL,
     account    text  NOT NULL,
     region     text  NOT NULL,
     attributes jsonb NOT NULL,
-    PRIMARY KEY (dialect, account, region)
+    PRIMARY KEY (provider, account, region)
 );
 
 -- What an account had at some time, to be restored later. The copies of its messages are where all messages are, but in consumer
@@ -174,7 +174,7 @@ INSERT INTO clock_lead (id, since, millis) VALUES (1, 0, 0);
 CREATE TABLE bulk_task (
     id             text        PRIMARY KEY,
     queue_id       bigint      NOT NULL REFERENCES queue (id) ON DELETE CASCADE,
-    dialect        text        NOT NULL,
+    provider       text        NOT NULL,
     account        text        NOT NULL,
     region         text        NOT NULL,
     queue_name     text        NOT NULL,

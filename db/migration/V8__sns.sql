@@ -3,7 +3,7 @@ ALTER TABLE topic ADD COLUMN deduplication_scope text CHECK (deduplication_scope
 
 -- The accounts and regions are those of the subscribed queue and the dead-letter queue. Null: that of the topic.
 ALTER TABLE subscription
-    ADD COLUMN attributes          jsonb NOT NULL DEFAULT '{}', -- what only the dialect understands
+    ADD COLUMN attributes          jsonb NOT NULL DEFAULT '{}', -- what only the API understands
     ADD COLUMN queue_account       text,
     ADD COLUMN queue_region        text,
     ADD COLUMN dead_letter_account text,

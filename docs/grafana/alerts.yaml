@@ -25,8 +25,8 @@ groups:
 
       - alert: PolyqueueServerErrors
         expr: |
-          sum by (instance, dialect, action) (rate(polyqueue_requests_seconds_count{outcome="server_error"}[5m]))
-            / sum by (instance, dialect, action) (rate(polyqueue_requests_seconds_count[5m])) > 0.01
+          sum by (instance, api, action) (rate(polyqueue_requests_seconds_count{outcome="server_error"}[5m]))
+            / sum by (instance, api, action) (rate(polyqueue_requests_seconds_count[5m])) > 0.01
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -35,7 +35,7 @@ groups:
       - alert: PolyqueueRequestsSlow
         # Receives wait for messages, so they are left out
         expr: |
-          histogram_quantile(0.99, sum by (le, instance, dialect, action) (
+          histogram_quantile(0.99, sum by (le, instance, api, action) (
             rate(polyqueue_requests_seconds_bucket{action!~"ReceiveMessage|BatchReceiveMessage|GetMessages"}[5m]))) > 1
         for: 5m
         labels: {severity: warning}
@@ -49,10 +49,10 @@ groups:
           summary: '{{ $labels.instance }} refuses requests, because its database is slower than its clients ({{ $labels.executor }})'
 
       - alert: PolyqueueRequestsDenied
-        expr: sum by (instance, dialect) (increase(polyqueue_requests_seconds_count{outcome="denied"}[10m])) > 20
+        expr: sum by (instance, api) (increase(polyqueue_requests_seconds_count{outcome="denied"}[10m])) > 20
         labels: {severity: warning}
         annotations:
-          summary: '{{ $value | humanize }} requests to {{ $labels.instance }} were not allowed ({{ $labels.dialect }})'
+          summary: '{{ $value | humanize }} requests to {{ $labels.instance }} were not allowed ({{ $labels.api }})'
 
       - alert: PolyqueueCertificateExpires
         expr: ssl_chain_expiry_seconds{source="keystore"} < 7 * 86400
@@ -76,7 +76,7 @@ groups:
       - alert: PolyqueueMessagesOld
         # Choose how long your messages may wait. Dead-letter queues are left out by their name
         expr: |
-          max by (dialect, account, region, queue) (
+          max by (api, account, region, queue) (
             polyqueue_queue_oldest_message_age_seconds{queue!~"(?i).*(dlq|dead).*"}) > 3600
         for: 5m
         labels: {severity: warning}
@@ -84,19 +84,19 @@ groups:
           summary: A message has been in the queue {{ $labels.queue }} for {{ $value | humanizeDuration }}
 
       - alert: PolyqueueDeadLetters
-        expr: sum by (dialect, account, region, queue) (increase(polyqueue_dead_lettered_messages_total[10m])) > 0
+        expr: sum by (api, account, region, queue) (increase(polyqueue_dead_lettered_messages_total[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: Consumers of {{ $labels.queue }} have failed with {{ $value | humanize }} messages
 
       - alert: PolyqueueMessagesExpired
-        expr: sum by (dialect, account, region, queue) (increase(polyqueue_expired_messages_total[10m])) > 0
+        expr: sum by (api, account, region, queue) (increase(polyqueue_expired_messages_total[10m])) > 0
         labels: {severity: critical}
         annotations:
           summary: '{{ $value | humanize }} messages of {{ $labels.queue }} were deleted unread, after their retention period'
 
       - alert: PolyqueuePushesDropped
-        expr: sum by (dialect, account, region, topic) (increase(polyqueue_topic_pushes_total{outcome="dropped"}[10m])) > 0
+        expr: sum by (api, account, region, topic) (increase(polyqueue_topic_pushes_total{outcome="dropped"}[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $value | humanize }} messages of the topic {{ $labels.topic }} could not be delivered to a subscriber'

@@ -109,14 +109,14 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule MNS_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.api.mns..");
 
-    private static ArchRule usesTheEngineAndTheWebOnly(String dialect) {
+    private static ArchRule usesTheEngineAndTheWebOnly(String api) {
         return noClasses()
                 .that()
-                .resideInAPackage(dialect)
+                .resideInAPackage(api)
                 .should()
                 .dependOnClassesThat(resideInAPackage("dev.polyqueue..")
                         .and(resideOutsideOfPackages(
-                                dialect,
+                                api,
                                 "dev.polyqueue.engine..",
                                 "dev.polyqueue.security",
                                 "dev.polyqueue.security.keys..",
@@ -131,7 +131,7 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule QUEUE_FILES_DO_NOT_DEPEND_ON_DIALECTS = noClasses()
+    static final ArchRule QUEUE_FILES_DO_NOT_DEPEND_ON_APIS = noClasses()
             .that()
             .resideInAPackage("dev.polyqueue.provisioning..")
             .should()
@@ -144,7 +144,7 @@ class ArchitectureTest {
                             "dev.polyqueue.platform.http")));
 
     @ArchTest
-    static final ArchRule KEYS_DO_NOT_DEPEND_ON_DIALECTS = noClasses()
+    static final ArchRule KEYS_DO_NOT_DEPEND_ON_APIS = noClasses()
             .that()
             .resideInAPackage("dev.polyqueue.security.keys..")
             .should()
@@ -162,7 +162,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.snakeyaml..", "com.typesafe.config..")
-            .because("the dialects get parsed values, whatever the format of the file");
+            .because("the APIs get parsed values, whatever the format of the file");
 
     @ArchTest
     static final ArchRule THE_CACHE_USES_ONLY_THE_JDK = classes()

@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -90,7 +90,7 @@ class ElasticMqController {
     /** The SQS queues in all regions that clients can reach, by name. */
     private Stream<Queue> ofDefaultAccount() {
         return queues.ofAccount(settings.account()).stream()
-                .filter(queue -> queue.key().dialect() == Dialect.SQS)
+                .filter(queue -> queue.key().provider() == Provider.AWS)
                 .filter(queue -> !settings.oneRegion() || queue.key().region().equals(settings.region()))
                 .sorted(Comparator.comparing(queue -> queue.key().name()));
     }

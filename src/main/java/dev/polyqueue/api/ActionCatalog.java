@@ -1,7 +1,7 @@
 package dev.polyqueue.api;
 
 import dev.polyqueue.api.dispatch.ApiError;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ActionCatalog {
 
-    Dialect dialect();
+    Api api();
 
     /** The names of all actions. */
     Set<String> actions();

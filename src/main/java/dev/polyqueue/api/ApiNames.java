@@ -1,6 +1,7 @@
 package dev.polyqueue.api;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.security.keys.QueueNames;
 import java.util.List;
@@ -14,17 +15,17 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ApiNames implements QueueNames {
 
-    private final Map<Dialect, QueueAdminAdapter> byDialect;
-    private final Map<Dialect, ActionCatalog> catalogs;
+    private final Map<Provider, QueueAdminAdapter> byProvider;
+    private final Map<Api, ActionCatalog> catalogs;
 
     public ApiNames(List<QueueAdminAdapter> apis, List<ActionCatalog> catalogs) {
-        this.byDialect = apis.stream().collect(Collectors.toMap(QueueAdminAdapter::dialect, api -> api));
-        this.catalogs = catalogs.stream().collect(Collectors.toMap(ActionCatalog::dialect, catalog -> catalog));
+        this.byProvider = apis.stream().collect(Collectors.toMap(QueueAdminAdapter::provider, api -> api));
+        this.catalogs = catalogs.stream().collect(Collectors.toMap(ActionCatalog::api, catalog -> catalog));
     }
 
     /** The APIs that have queues. */
     public List<QueueAdminAdapter> all() {
-        return List.copyOf(byDialect.values());
+        return List.copyOf(byProvider.values());
     }
 
     @Override
@@ -38,11 +39,11 @@ public final class ApiNames implements QueueNames {
 
     /** The API that a queue belongs to. */
     public QueueAdminAdapter of(Queue queue) {
-        return of(queue.key().dialect());
+        return of(queue.key().provider());
     }
 
-    public QueueAdminAdapter of(Dialect dialect) {
-        return Objects.requireNonNull(byDialect.get(dialect));
+    public QueueAdminAdapter of(Provider provider) {
+        return Objects.requireNonNull(byProvider.get(provider));
     }
 
     /** The action catalogs of all APIs, including those without queues. */
@@ -50,12 +51,12 @@ public final class ApiNames implements QueueNames {
         return List.copyOf(catalogs.values());
     }
 
-    public ActionCatalog catalog(Dialect dialect) {
-        return Objects.requireNonNull(catalogs.get(dialect));
+    public ActionCatalog catalog(Api api) {
+        return Objects.requireNonNull(catalogs.get(api));
     }
 
     /** Whether an action receives messages. */
-    public boolean isReceive(Dialect dialect, @Nullable String action) {
-        return action != null && catalog(dialect).receiveActions().contains(action);
+    public boolean isReceive(Api api, @Nullable String action) {
+        return action != null && catalog(api).receiveActions().contains(action);
     }
 }

@@ -5,7 +5,8 @@ import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -36,8 +37,12 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
     }
 
     @Override
-    public final Dialect dialect() {
-        return defaultOwner.dialect();
+    public final Api api() {
+        return provider().queueApi();
+    }
+
+    public final Provider provider() {
+        return defaultOwner.provider();
     }
 
     public final String defaultAccount() {

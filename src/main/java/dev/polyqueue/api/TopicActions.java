@@ -1,7 +1,7 @@
 package dev.polyqueue.api;
 
 import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -15,8 +15,7 @@ import java.util.Map;
  */
 public interface TopicActions {
 
-    /** The API itself. Its topics are stored with its {@linkplain Dialect#owner owner}. */
-    Dialect dialect();
+    Api api();
 
     TopicKey createTopic(Account owner, Map<String, ?> attributes);
 

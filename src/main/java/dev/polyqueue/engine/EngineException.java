@@ -3,7 +3,7 @@ package dev.polyqueue.engine;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** A failure that every dialect maps to an error response. It has no stack trace, because it is an answer and not a bug. */
+/** A failure that every API maps to an error response. It has no stack trace, because it is an answer and not a bug. */
 public abstract sealed class EngineException extends RuntimeException permits AttemptNotRepeatableException, OverloadedException, QueueChangedException, QueueNotFoundException, StoreUnavailableException {
 
     EngineException(String message, @Nullable Throwable cause) {

@@ -9,8 +9,8 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
-import dev.polyqueue.provisioning.DialectSection.Declarations;
-import dev.polyqueue.provisioning.DialectSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class DeclaredQueues {
     /** What messages call a text that is no file. */
     private static final String TEXT = "queues";
 
-    private final List<DialectSection> dialects;
+    private final List<ApiSection> apis;
     private final List<Value> files;
     private final Environment environment;
     private final BeanFactory beans;
@@ -42,8 +42,8 @@ public final class DeclaredQueues {
     private volatile List<Value> leaseFiles = List.of();
 
     /** @param files the content of the server's queue files */
-    DeclaredQueues(List<DialectSection> dialects, List<Value> files, Environment environment, BeanFactory beans) {
-        this.dialects = dialects;
+    DeclaredQueues(List<ApiSection> apis, List<Value> files, Environment environment, BeanFactory beans) {
+        this.apis = apis;
         this.files = files;
         this.environment = environment;
         this.beans = beans;
@@ -102,18 +102,18 @@ public final class DeclaredQueues {
 
     /** Checks what can be checked without the database. Mistakes are added to the problems. */
     List<Declarations> read(List<Value> contents, AccountMapping accounts, Problems problems) {
-        List<String> keys = dialects.stream().map(DialectSection::key).toList();
+        List<String> keys = apis.stream().map(ApiSection::key).toList();
         List<Section> sections = contents.stream()
                 .map(content -> new Section(content, "the file", keys, problems))
                 .toList();
         List<Declarations> declared = new ArrayList<>();
-        for (DialectSection dialect : dialects) {
+        for (ApiSection api : apis) {
             List<Value> parts = sections.stream()
-                    .map(section -> section.value(dialect.key()))
+                    .map(section -> section.value(api.key()))
                     .filter(Objects::nonNull)
                     .toList();
             if (!parts.isEmpty()) {
-                declared.add(dialect.read(parts, environment, accounts, problems));
+                declared.add(api.read(parts, environment, accounts, problems));
             }
         }
         return declared;

@@ -3,8 +3,8 @@ package dev.polyqueue.provisioning;
 import dev.polyqueue.platform.http.BeforeWebServer;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
-import dev.polyqueue.provisioning.DialectSection.Declarations;
-import dev.polyqueue.provisioning.DialectSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,15 +27,15 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
     static final String SETTING = "polyqueue.queues";
 
-    private final List<DialectSection> dialects;
+    private final List<ApiSection> apis;
     private final Map<String, Value> converted;
 
     /**
-     * @param dialects the dialects that can have a section in the files
+     * @param apis the APIs that can have a section in the files
      * @param converted the queues of ElasticMQ's configuration, by the name of their source
      */
-    public QueueFiles(List<DialectSection> dialects, Map<String, Value> converted) {
-        this.dialects = List.copyOf(dialects);
+    public QueueFiles(List<ApiSection> apis, Map<String, Value> converted) {
+        this.apis = List.copyOf(apis);
         this.converted = converted;
     }
 
@@ -52,7 +52,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
                 Optional.ofNullable(file.read(problems)).ifPresent(contents::add);
             }
         }
-        DeclaredQueues queues = new DeclaredQueues(dialects, contents, environment, context);
+        DeclaredQueues queues = new DeclaredQueues(apis, contents, environment, context);
         context.registerBean(DeclaredQueues.class, () -> queues);
         if (!files.isEmpty()) {
             String names = String.join(", ", files);

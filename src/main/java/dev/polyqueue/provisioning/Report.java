@@ -1,7 +1,7 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.provisioning.DialectSection.Declared;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ public final class Report {
      * Creates an object, or changes the existing one. Tries again if others create or delete it at the same time.
      *
      * @param create returns empty if the object exists
-     * @param unavailable the dialect's error if every attempt fails
+     * @param unavailable the API's error if every attempt fails
      */
     public <T> T provision(
             Declared declared,

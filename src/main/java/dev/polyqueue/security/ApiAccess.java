@@ -94,6 +94,6 @@ final class ApiAccess implements AuthorizationManager<RequestAuthorizationContex
                 return api;
             }
         }
-        throw new IllegalStateException("No authenticator for " + call.dialect());
+        throw new IllegalStateException("No authenticator for " + call.api());
     }
 }

@@ -5,7 +5,7 @@ import static org.springframework.http.HttpMethod.POST;
 import static org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher.pathPattern;
 
 import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.security.login.LoginPaths;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -47,7 +47,7 @@ final class PublicRoutes implements RequestMatcher {
      * authenticated like any other call.
      */
     private static boolean isUnsignedLink(ApiCall call) {
-        return call.dialect() == Dialect.SNS
+        return call.api() == Api.SNS
                 && ("ConfirmSubscription".equals(call.action()) || "Unsubscribe".equals(call.action()))
                 && call.request().header("Authorization") == null
                 && !Objects.toString(call.request().query()).contains("X-Amz-Signature=");

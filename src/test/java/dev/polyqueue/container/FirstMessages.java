@@ -22,7 +22,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
-/** Creates a queue and exchanges a message through the official SDK of each dialect. */
+/** Creates a queue and exchanges a message through the official SDK of each API. */
 public final class FirstMessages {
 
     private static final String QUEUE = "first-messages";
@@ -30,7 +30,7 @@ public final class FirstMessages {
 
     private FirstMessages() {}
 
-    /** Runs the exchange for all dialects. The server must not have any queues yet. */
+    /** Runs the exchange for all APIs. The server must not have any queues yet. */
     public static void exchange(URI sqs, URI oci, URI mns) throws Exception {
         throughSqs(sqs);
         throughOci(oci.toString());

@@ -19,7 +19,7 @@ import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings;
@@ -96,7 +96,7 @@ class BackgroundMemoryIT {
     void aBulkRedriveIsThrottledWithoutMemory() {
         Queue dead = engine.standard();
         Queue origin = engine.create(
-                Dialect.SQS,
+                Provider.AWS,
                 QueueKind.STANDARD,
                 plain -> plain.withRedrive(new Redrive(dead.key().name(), 1)));
         engine.send(origin, "waits");
@@ -125,7 +125,7 @@ class BackgroundMemoryIT {
     void aFifoDeadLetterWaitsForMemory() {
         Queue dead = engine.fifo();
         Redrive redrive = new Redrive(dead.key().name(), 1);
-        Queue source = engine.create(Dialect.SQS, QueueKind.FIFO, plain -> plain.withRedrive(redrive));
+        Queue source = engine.create(Provider.AWS, QueueKind.FIFO, plain -> plain.withRedrive(redrive));
         engine.sendFifo(source, "large", "1", "x".repeat(500_000));
         assertThat(get(engine.receiving(source, 1, 0, 0))).hasSize(1);
         engine.sendFifo(source, "small", "2", "passes");
@@ -142,10 +142,10 @@ class BackgroundMemoryIT {
     @ParameterizedTest
     @EnumSource
     void deadLettersOfMnsWaitForMemory(QueueKind kind) {
-        Queue dead = engine.create(Dialect.MNS, kind, UnaryOperator.identity());
+        Queue dead = engine.create(Provider.ALIBABA, kind, UnaryOperator.identity());
         boolean fifo = dead.isFifo();
         Queue source = engine.create(
-                Dialect.MNS,
+                Provider.ALIBABA,
                 kind,
                 plain -> new QueueSettings(
                         plain.delay(),

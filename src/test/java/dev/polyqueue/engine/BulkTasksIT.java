@@ -21,7 +21,7 @@ import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.message.search.SearchCriteria;
 import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
@@ -136,7 +136,7 @@ class BulkTasksIT {
     void onlyTheSelectedDeadLettersReturnAndThoseWithoutASourceStay(QueueKind kind) {
         Queue dead = queue(kind);
         Queue source = engine.create(
-                Dialect.SQS,
+                Provider.AWS,
                 kind,
                 settings -> PlainQueue.withRedrive(new Redrive(dead.key().name(), 1)));
         send(source, "1", "2", "3");

@@ -24,7 +24,7 @@ import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -45,8 +45,8 @@ class ConsumerGroupIT {
     /** A filter language for this test: the text is the value that the attribute "team" must have. */
     private static final AttributeFilter.Language TEAM = new AttributeFilter.Language() {
         @Override
-        public Dialect dialect() {
-            return Dialect.OCI;
+        public Provider provider() {
+            return Provider.OCI;
         }
 
         @Override
@@ -136,7 +136,7 @@ class ConsumerGroupIT {
 
     @Test
     void aMessageThatNoConsumerGroupSelectsIsAccepted() {
-        Queue queue = engine.create(Dialect.OCI, QueueKind.STANDARD, UnaryOperator.identity());
+        Queue queue = engine.create(Provider.OCI, QueueKind.STANDARD, UnaryOperator.identity());
         Queue filtered = engine.addGroup(
                         queue,
                         new ConsumerGroupDraft(
@@ -158,7 +158,7 @@ class ConsumerGroupIT {
     }
 
     private Queue queue(ConsumerGroupDraft... groups) {
-        Queue queue = engine.create(Dialect.OCI, QueueKind.STANDARD, UnaryOperator.identity());
+        Queue queue = engine.create(Provider.OCI, QueueKind.STANDARD, UnaryOperator.identity());
         for (ConsumerGroupDraft group : groups) {
             queue = engine.addGroup(queue, group).orElseThrow();
         }

@@ -15,7 +15,7 @@ import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
@@ -72,21 +72,21 @@ final class EngineFixture {
         return new EngineFixture(TestServer.shared(), Long.toString(ACCOUNTS.incrementAndGet()));
     }
 
-    QueueKey newKey(Dialect dialect) {
-        return new QueueKey(dialect, clock.account(), "engine-test", "q" + NUMBER.incrementAndGet());
+    QueueKey newKey(Provider provider) {
+        return new QueueKey(provider, clock.account(), "engine-test", "q" + NUMBER.incrementAndGet());
     }
 
-    Queue create(Dialect dialect, QueueKind kind, UnaryOperator<QueueSettings> settings) {
+    Queue create(Provider provider, QueueKind kind, UnaryOperator<QueueSettings> settings) {
         QueueDefinition definition = new QueueDefinition(settings.apply(PlainQueue.SETTINGS), Map.of(), Map.of());
-        return queues.create(new QueueDraft(newKey(dialect), kind, definition)).orElseThrow();
+        return queues.create(new QueueDraft(newKey(provider), kind, definition)).orElseThrow();
     }
 
     Queue standard() {
-        return create(Dialect.SQS, QueueKind.STANDARD, UnaryOperator.identity());
+        return create(Provider.AWS, QueueKind.STANDARD, UnaryOperator.identity());
     }
 
     Queue fifo() {
-        return create(Dialect.SQS, QueueKind.FIFO, UnaryOperator.identity());
+        return create(Provider.AWS, QueueKind.FIFO, UnaryOperator.identity());
     }
 
     /** A queue with channels and a dead-letter group. @param maxReceiveCount 0 for any number */
@@ -102,7 +102,7 @@ final class EngineFixture {
                 Bucketing.CHANNEL);
         QueueDefinition definition = new QueueDefinition(settings, Map.of(), Map.of());
         ConsumerGroupDraft primary = new ConsumerGroupDraft(ConsumerGroup.PRIMARY, true, ConsumerGroupDefinition.ALL);
-        return queues.create(new QueueDraft(newKey(Dialect.OCI), QueueKind.STANDARD, definition, primary))
+        return queues.create(new QueueDraft(newKey(Provider.OCI), QueueKind.STANDARD, definition, primary))
                 .orElseThrow();
     }
 

@@ -14,7 +14,7 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled.Outcome;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -138,7 +138,7 @@ class FifoQueueIT {
     void aMessageGroupContinuesWhenItsFirstMessageIsDeadLettered() {
         Queue target = engine.fifo();
         Queue queue = engine.create(
-                Dialect.SQS,
+                Provider.AWS,
                 QueueKind.FIFO,
                 settings -> PlainQueue.withRedrive(new Redrive(target.key().name(), 1)));
         send(queue, "g", "a", "b");
@@ -169,7 +169,7 @@ class FifoQueueIT {
 
     @Test
     void aChangedDelayAppliesToFifoMessagesThatAreAlreadyDelayed() {
-        Queue queue = engine.create(Dialect.SQS, QueueKind.FIFO, settings -> withDelay(Duration.ofMinutes(10)));
+        Queue queue = engine.create(Provider.AWS, QueueKind.FIFO, settings -> withDelay(Duration.ofMinutes(10)));
         get(engine.messages.send(
                 queue, List.of(NewMessage.fifo(bytes("a"), Attributes.NONE, 600_000, "g", "delayed"))));
         CompletableFuture<List<Delivery>> waiting = engine.receiving(queue, 1, 30_000, 600_000);

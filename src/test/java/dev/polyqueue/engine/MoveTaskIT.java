@@ -10,7 +10,7 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueService;
@@ -129,7 +129,7 @@ class MoveTaskIT {
     @Test
     void redriveLeavesMessagesWithoutASourceQueueAndKeepsTheOrder() {
         for (QueueKind kind : QueueKind.values()) {
-            Queue dead = engine.create(Dialect.SQS, kind, UnaryOperator.identity());
+            Queue dead = engine.create(Provider.AWS, kind, UnaryOperator.identity());
             Queue gone = withDeadLetters(kind, dead);
             Queue origin = withDeadLetters(kind, dead);
             send(dead, "direct 1");
@@ -159,7 +159,7 @@ class MoveTaskIT {
             EngineFixture before = new EngineFixture(first);
             before.clock.freeze(); // one message of each task is due at once, the others never
             for (QueueKind kind : QueueKind.values()) {
-                Queue dead = before.create(Dialect.SQS, kind, UnaryOperator.identity());
+                Queue dead = before.create(Provider.AWS, kind, UnaryOperator.identity());
                 Queue origin = withDeadLetters(before, kind, dead);
                 send(
                         before,
@@ -230,8 +230,8 @@ class MoveTaskIT {
     @Test
     void aMoveTaskLosesNothingIfAnotherNodeHasPurgedItsDestination() {
         for (QueueKind kind : QueueKind.values()) {
-            Queue source = engine.create(Dialect.SQS, kind, UnaryOperator.identity());
-            Queue target = engine.create(Dialect.SQS, kind, UnaryOperator.identity());
+            Queue source = engine.create(Provider.AWS, kind, UnaryOperator.identity());
+            Queue target = engine.create(Provider.AWS, kind, UnaryOperator.identity());
             send(source, "a", "b");
             try (TestServer other = TestServer.on(server.database())) {
                 other.bean(QueueService.class).purge(target.key());
@@ -331,7 +331,7 @@ class MoveTaskIT {
 
     private static Queue withDeadLetters(EngineFixture engine, QueueKind kind, Queue dead) {
         return engine.create(
-                Dialect.SQS,
+                Provider.AWS,
                 kind,
                 settings -> PlainQueue.withRedrive(new Redrive(dead.key().name(), 1)));
     }

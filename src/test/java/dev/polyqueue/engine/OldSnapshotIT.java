@@ -9,7 +9,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.VisibilityWindow;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings;
@@ -105,7 +105,7 @@ class OldSnapshotIT {
     @EnumSource(Bucketing.class)
     void aLongRunningTransactionDoesNotSlowDownWaitingReceivers(Bucketing bucketing) throws SQLException {
         Queue queue = engine.create(
-                Dialect.SQS,
+                Provider.AWS,
                 QueueKind.STANDARD,
                 plain -> new QueueSettings(
                         Duration.ZERO,

@@ -68,7 +68,7 @@ class RevisionIT {
                 .isInstanceOf(RuntimeException.class);
 
         assertThat(stored()).isEqualTo(queue);
-        assertThat(queues.revise(engine.newKey(queue.key().dialect()), before -> Optional.of(Revision.of(before))))
+        assertThat(queues.revise(engine.newKey(queue.key().provider()), before -> Optional.of(Revision.of(before))))
                 .isEmpty();
     }
 

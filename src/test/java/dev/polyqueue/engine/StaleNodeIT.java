@@ -138,7 +138,7 @@ class StaleNodeIT {
         assertThat(engine.counts(same).visible()).isEqualTo(180);
     }
 
-    /** Sends as a dialect does, but finds the outdated queue at the first attempt. */
+    /** Sends as an API does, but finds the outdated queue at the first attempt. */
     private Supplier<CompletableFuture<List<SentMessage>>> staleAtFirst(Queue old, String body) {
         QueueKey key = old.key();
         boolean[] first = {true};

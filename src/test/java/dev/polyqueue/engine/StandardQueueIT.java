@@ -13,7 +13,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled.Outcome;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
@@ -191,7 +191,7 @@ class StandardQueueIT {
     @Test
     void messagesExpireAfterTheRetentionPeriod() {
         Queue queue = engine.create(
-                Dialect.SQS, QueueKind.STANDARD, settings -> withRetention(settings, Duration.ofMinutes(10)));
+                Provider.AWS, QueueKind.STANDARD, settings -> withRetention(settings, Duration.ofMinutes(10)));
         engine.send(queue, "old");
         engine.clock.advance(Duration.ofMinutes(11));
         engine.send(queue, "new");
@@ -204,7 +204,7 @@ class StandardQueueIT {
     void messagesMoveToTheDeadLetterQueueAfterTheMaximumReceiveCount() {
         Queue target = engine.standard();
         Queue queue = engine.create(
-                Dialect.SQS,
+                Provider.AWS,
                 QueueKind.STANDARD,
                 settings -> PlainQueue.withRedrive(new Redrive(target.key().name(), 1)));
         long id = engine.send(queue, "poison").get(0).id();
@@ -222,7 +222,7 @@ class StandardQueueIT {
 
     @Test
     void messagesAreReceivedInTheOrderOfTheirPriorities() {
-        Queue queue = engine.create(Dialect.MNS, QueueKind.STANDARD, settings -> prioritized(settings));
+        Queue queue = engine.create(Provider.ALIBABA, QueueKind.STANDARD, settings -> prioritized(settings));
         for (int priority : new int[] {16, 8, 1, 8}) {
             get(engine.messages.send(
                     queue,

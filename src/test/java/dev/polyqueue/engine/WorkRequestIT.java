@@ -2,7 +2,7 @@ package dev.polyqueue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.workrequest.WorkRequest;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing;
@@ -32,14 +32,14 @@ class WorkRequestIT {
     @Test
     void workRequestsAreFoundByIdAndRetryToken() {
         WorkRequest request = new WorkRequest(
-                "all-" + number, Dialect.MNS, "1", "PAINT", owner, Map.of("colour", "réd\n"), retry("t"), 5_000, 9_000);
+                "all-" + number, Provider.ALIBABA, "1", "PAINT", owner, Map.of("colour", "réd\n"), retry("t"), 5_000, 9_000);
         assertThat(store.add(request)).isTrue();
 
-        assertThat(store.find(Dialect.MNS, request.id())).contains(request);
-        assertThat(store.findByToken(Dialect.MNS, owner, "t")).contains(request);
-        assertThat(store.find(Dialect.OCI, request.id())).isEmpty();
-        assertThat(store.findByToken(Dialect.OCI, owner, "t")).isEmpty();
-        assertThat(store.findByToken(Dialect.MNS, "elsewhere", "t")).isEmpty();
+        assertThat(store.find(Provider.ALIBABA, request.id())).contains(request);
+        assertThat(store.findByToken(Provider.ALIBABA, owner, "t")).contains(request);
+        assertThat(store.find(Provider.OCI, request.id())).isEmpty();
+        assertThat(store.findByToken(Provider.OCI, owner, "t")).isEmpty();
+        assertThat(store.findByToken(Provider.ALIBABA, "elsewhere", "t")).isEmpty();
     }
 
     @Test
@@ -50,7 +50,7 @@ class WorkRequestIT {
         assertThat(store.add(request("d", null, 1_000))).isTrue();
         assertThat(store.add(request("e", null, 1_000))).isTrue();
 
-        assertThat(store.find(Dialect.OCI, id("b"))).isEmpty();
+        assertThat(store.find(Provider.OCI, id("b"))).isEmpty();
     }
 
     @Test
@@ -66,12 +66,12 @@ class WorkRequestIT {
         store.add(request("a", retry("t"), 1_000));
         store.add(request("b", null, 1_000));
 
-        store.invalidateToken(Dialect.OCI, id("a"));
-        store.invalidateToken(Dialect.OCI, id("b"));
+        store.invalidateToken(Provider.OCI, id("a"));
+        store.invalidateToken(Provider.OCI, id("b"));
 
-        assertThat(store.findByToken(Dialect.OCI, owner, "t").orElseThrow().retry())
+        assertThat(store.findByToken(Provider.OCI, owner, "t").orElseThrow().retry())
                 .isEqualTo(new Retry(owner, "t", Retry.INVALIDATED));
-        assertThat(store.find(Dialect.OCI, id("b")).orElseThrow().retry()).isNull();
+        assertThat(store.find(Provider.OCI, id("b")).orElseThrow().retry()).isNull();
         assertThat(store.add(request("c", retry("t"), 1_000))).isFalse();
     }
 
@@ -80,13 +80,13 @@ class WorkRequestIT {
         for (String name : List.of("a", "b", "c", "d", "e")) {
             store.add(request(name, null, name.equals("e") ? 9_000 : 7_000)); // all but one are of the same age
         }
-        store.add(new WorkRequest(id("x"), Dialect.OCI, "1", "PAINT", "another", Map.of(), null, 8_000, 8_000));
+        store.add(new WorkRequest(id("x"), Provider.OCI, "1", "PAINT", "another", Map.of(), null, 8_000, 8_000));
 
         List<String> seen = new ArrayList<>();
         Position after = null;
         List<WorkRequest> page;
         do {
-            page = store.list(new WorkRequestListing(Dialect.OCI, "1", owner, after, 2));
+            page = store.list(new WorkRequestListing(Provider.OCI, "1", owner, after, 2));
             page.forEach(request -> seen.add(request.id()));
             WorkRequest last = page.isEmpty() ? null : page.get(page.size() - 1);
             after = last == null ? null : new Position(last.acceptedAt(), last.id());
@@ -96,7 +96,7 @@ class WorkRequestIT {
                 .hasSize(5)
                 .startsWith(id("e"))
                 .containsExactlyInAnyOrder(id("a"), id("b"), id("c"), id("d"), id("e"));
-        assertThat(store.list(new WorkRequestListing(Dialect.MNS, "1", owner, null, 2)))
+        assertThat(store.list(new WorkRequestListing(Provider.ALIBABA, "1", owner, null, 2)))
                 .isEmpty();
     }
 
@@ -112,15 +112,15 @@ class WorkRequestIT {
 
         assertThat(own.deleteOlderThan(3_000, 2_000)).isEqualTo(3);
 
-        assertThat(own.find(Dialect.OCI, id("old"))).isEmpty();
-        assertThat(own.find(Dialect.OCI, id("middle")).orElseThrow().retry()).isNull();
-        assertThat(own.findByToken(Dialect.OCI, owner, "middle")).isEmpty();
-        assertThat(own.findByToken(Dialect.OCI, owner, "new")).isPresent();
+        assertThat(own.find(Provider.OCI, id("old"))).isEmpty();
+        assertThat(own.find(Provider.OCI, id("middle")).orElseThrow().retry()).isNull();
+        assertThat(own.findByToken(Provider.OCI, owner, "middle")).isEmpty();
+        assertThat(own.findByToken(Provider.OCI, owner, "new")).isPresent();
         assertThat(own.deleteOlderThan(3_000, 2_000)).isZero();
     }
 
     private WorkRequest request(String name, @Nullable Retry retry, long acceptedAt) {
-        return new WorkRequest(id(name), Dialect.OCI, "1", "PAINT", owner, Map.of(), retry, acceptedAt, acceptedAt);
+        return new WorkRequest(id(name), Provider.OCI, "1", "PAINT", owner, Map.of(), retry, acceptedAt, acceptedAt);
     }
 
     private Retry retry(String token) {

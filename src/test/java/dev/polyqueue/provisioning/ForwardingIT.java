@@ -3,7 +3,7 @@ package dev.polyqueue.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.admin.testtools.CreatedAccount;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.TestServer;
@@ -193,7 +193,7 @@ class ForwardingIT {
     /** A file with such a cycle is refused, but two files that are applied at the same time can cause it. */
     @Test
     void noMessageIsLostInACycleOfCopyToAndMoveTo() {
-        QueueKey about = new QueueKey(Dialect.SQS, account.tools.number, "us-east-1", "about");
+        QueueKey about = new QueueKey(Provider.AWS, account.tools.number, "us-east-1", "about");
         server.bean(QueueService.class)
                 .change(about, definition -> definition.withAttributes(Map.of("copyTo", "round", "moveTo", "round")));
 

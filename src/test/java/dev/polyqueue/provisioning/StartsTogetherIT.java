@@ -6,7 +6,7 @@ import dev.polyqueue.api.aws.sns.provisioning.SnsSection;
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.provisioning.OciSection;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicListing;
@@ -15,8 +15,8 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
-import dev.polyqueue.provisioning.DialectSection.Declarations;
-import dev.polyqueue.provisioning.DialectSection.EngineServices;
+import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -65,7 +65,7 @@ class StartsTogetherIT {
         Report report = new Report(made::add, made::add);
         EngineServices parts = new EngineServices(
                 node.bean(QueueService.class), node.bean(TopicService.class), node.bean(Clocks.class), node.beans());
-        parts.topics().list(new TopicListing(Dialect.MNS, "", "", "", null, 1)); // initializes JPA first
+        parts.topics().list(new TopicListing(Provider.ALIBABA, "", "", "", null, 1)); // initializes JPA first
         for (Declarations part : declared(problems)) {
             together.await(1, TimeUnit.MINUTES);
             part.check(parts, problems);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Mistakes in queue files that do not depend on the dialect. */
+/** Mistakes in queue files that do not depend on the API. */
 class YamlMistakesTest {
 
     @TempDir

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiHandlerMapping;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.security.RawRequest.Response;
 import dev.polyqueue.testing.PathSpellings;
 import dev.polyqueue.testing.Slow;
@@ -101,7 +102,7 @@ class EveryRouteIT {
                     PASSED,
                     call == null
                             ? request.getMethod() + " " + request.getRequestURI()
-                            : call.dialect() + " " + (call.isPreflight() ? "preflight" : call.action()));
+                            : call.api() + " " + (call.isPreflight() ? "preflight" : call.action()));
             if (request.getHeader(DRY_RUN) == null) {
                 chain.doFilter(request, response);
             }
@@ -171,10 +172,10 @@ class EveryRouteIT {
                 .anyMatch(route -> route.startsWith("GET /swagger-ui"))
                 .noneMatch(route -> route.endsWith(" null"));
         assertThat(server.beans(ApiHandlerMapping.class))
-                .hasSize(Dialect.values().length)
+                .hasSize(Api.values().length)
                 .allSatisfy(api -> assertThat(reached.stream().map(route -> route.toLowerCase(Locale.ROOT)))
                         .containsAll(api.actions().stream()
-                                .map(action -> (api.dialect() + " " + action).toLowerCase(Locale.ROOT))
+                                .map(action -> (api.api() + " " + action).toLowerCase(Locale.ROOT))
                                 .toList()));
     }
 
@@ -208,7 +209,7 @@ class EveryRouteIT {
     static Stream<Route> spelledRoutes() {
         return guarded.stream()
                 .filter(route ->
-                        route.api() != Dialect.SNS || route.request().body().contains("DeleteTopic"));
+                        route.api() != Api.SNS || route.request().body().contains("DeleteTopic"));
     }
 
     @ParameterizedTest
@@ -251,13 +252,13 @@ class EveryRouteIT {
     @Test
     void theMarksOfAnOpenApiLeadToNothingButThatApi() throws IOException {
         try {
-            for (Dialect open : Dialect.owners()) {
+            for (Provider open : Provider.values()) {
                 keys.open(server, Set.of(open));
                 assertOnlyPasses(
                         passed -> isOf(open, passed) || PUBLIC.contains(passed) || isBelowHealth(passed),
                         guarded.stream()
                                 .filter(route ->
-                                        route.api() == null || route.api().owner() != open)
+                                        route.api() == null || route.api().provider() != open)
                                 .flatMap(route -> MARKS.stream().map(mark -> mark.apply(route.request()))));
             }
         } finally {
@@ -265,8 +266,8 @@ class EveryRouteIT {
         }
     }
 
-    private static boolean isOf(Dialect owner, String passed) {
-        return Stream.of(Dialect.values()).anyMatch(api -> api.owner() == owner && passed.startsWith(api + " "));
+    private static boolean isOf(Provider provider, String passed) {
+        return Stream.of(Api.values()).anyMatch(api -> api.provider() == provider && passed.startsWith(api + " "));
     }
 
     private static boolean isBelowHealth(String passed) {
@@ -275,7 +276,7 @@ class EveryRouteIT {
 
     @Test
     void theMarksOfAnAllowedActionLeadToNothingButThatAction() {
-        Route sqs = new Route(Dialect.SQS, RawRequest.of("POST", "/"));
+        Route sqs = new Route(Api.SQS, RawRequest.of("POST", "/"));
         RawRequest create = sqs.request().withBody(FORM, "Action=CreateQueue&QueueName=kept");
         assertThat(as(sqs, "all", create).send(server.port()).status()).isEqualTo(200);
         String queue = server.url() + "/000000000000/kept";
@@ -289,7 +290,7 @@ class EveryRouteIT {
                         delete.withBody(FORM, delete.body() + "&Action=ListQueues"),
                         delete.withBody(FORM, "Action=ListQueues&" + delete.body()),
                         delete.withParameter(delete.body()))
-                .map(request -> new Route(Dialect.SQS, request));
+                .map(request -> new Route(Api.SQS, request));
 
         assertOnlyPasses(
                 passed -> passed.matches("\\w+ (ListQueues?|ListQueueTags|ListTopics|null)")
@@ -320,7 +321,7 @@ class EveryRouteIT {
                         link.with(
                                 "Authorization", "AWS4-HMAC-SHA256 Credential=all/20260101/us-east-1/sns/aws4_request"),
                         link.withParameter("X-Amz-Credential=all&X-Amz-Signature=0"),
-                        Signatures.sign(Dialect.SNS, "none", link, server.url())));
+                        Signatures.sign(Api.SNS, "none", link, server.url())));
     }
 
     private static void assertOnlyPasses(Predicate<String> allowed, Stream<RawRequest> requests) {

@@ -2,16 +2,16 @@ package dev.polyqueue.security;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.security.keys.Keys;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The keys file of a running server. */
 record KeysFileFixture(Path path) {
@@ -22,21 +22,21 @@ record KeysFileFixture(Path path) {
         return "polyqueue.keys-file=" + path;
     }
 
-    /** Declares these APIs open and gives keys to the others, and waits until the server has noticed. */
-    void open(TestServer server, Set<Dialect> apis) throws IOException {
+    /** Declares these providers open and gives keys to the others, and waits until the server has noticed. */
+    void open(TestServer server, Set<Provider> apis) throws IOException {
         Files.writeString(path, text(apis));
-        await().until(() -> Dialect.owners().stream()
+        await().until(() -> Stream.of(Provider.values())
                 .allMatch(api -> server.bean(section(api) + "Keys", Keys.class).areRequired() != apis.contains(api)));
     }
 
-    private static String text(Set<Dialect> open) {
-        return Dialect.owners().stream()
-                        .map(api -> open.contains(api) ? section(api) + ": open\n" : Signatures.keys(api))
+    private static String text(Set<Provider> open) {
+        return Stream.of(Provider.values())
+                        .map(api -> open.contains(api) ? section(api) + ": open\n" : Signatures.keys(api.queueApi()))
                         .collect(Collectors.joining())
                 + TestUsers.YAML;
     }
 
-    private static String section(Dialect api) {
-        return api.name().toLowerCase(Locale.ROOT);
+    private static String section(Provider api) {
+        return api.queueApi().label();
     }
 }

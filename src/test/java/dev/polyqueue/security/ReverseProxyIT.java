@@ -23,7 +23,7 @@ import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.PutMessagesRequest;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
@@ -89,7 +89,7 @@ class ReverseProxyIT {
 
     /** Returns the ID of a key that works: on an open API, one that the server does not know. */
     private static String requireKeys(boolean required) throws IOException {
-        keys.open(server, required ? Set.of() : Set.copyOf(Dialect.owners()));
+        keys.open(server, required ? Set.of() : Set.of(Provider.values()));
         return required ? "all" : "anybody";
     }
 

@@ -3,7 +3,7 @@ package dev.polyqueue.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.dispatch.ApiHandlerMapping;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMappi
  * @param api null for the server's own routes
  * @param request an example without credentials
  */
-record Route(@Nullable Dialect api, RawRequest request) {
+record Route(@Nullable Api api, RawRequest request) {
 
     static final String SQS_JSON = "application/x-amz-json-1.0";
 
@@ -39,7 +39,7 @@ record Route(@Nullable Dialect api, RawRequest request) {
         List<Route> routes = new ArrayList<>();
         for (HandlerMapping mapping : server.beans(HandlerMapping.class)) {
             if (mapping instanceof RequestMappingInfoHandlerMapping methods) {
-                Dialect api = mapping instanceof ApiHandlerMapping ofApi ? ofApi.dialect() : null;
+                Api api = mapping instanceof ApiHandlerMapping ofApi ? ofApi.api() : null;
                 methods.getHandlerMethods().forEach((info, handler) -> routes.addAll(of(api, info, handler)));
             } else if (mapping instanceof AbstractUrlHandlerMapping urls) {
                 assertThat(urls.getRootHandler()).isNull();
@@ -66,7 +66,7 @@ record Route(@Nullable Dialect api, RawRequest request) {
         }
     }
 
-    private static List<Route> of(@Nullable Dialect api, RequestMappingInfo info, HandlerMethod handler) {
+    private static List<Route> of(@Nullable Api api, RequestMappingInfo info, HandlerMethod handler) {
         Set<RequestMethod> methods = info.getMethodsCondition().getMethods();
         List<Route> routes = new ArrayList<>();
         for (String pattern : info.getPatternValues()) {
@@ -90,7 +90,7 @@ record Route(@Nullable Dialect api, RawRequest request) {
     }
 
     /** The APIs map normalized requests. */
-    private static RawRequest onTheWire(Dialect api, RawRequest request, HandlerMethod handler) {
+    private static RawRequest onTheWire(Api api, RawRequest request, HandlerMethod handler) {
         return switch (api) {
             case SQS -> sqs(request);
             case SNS -> sns(request);

@@ -8,7 +8,7 @@ import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
 import com.oracle.bmc.auth.StringPrivateKeySupplier;
 import com.oracle.bmc.http.signing.DefaultRequestSigner;
 import dev.polyqueue.api.oci.conformance.Clients;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class Signatures {
     private Signatures() {}
 
     /** @param key the ID of a key with {@link #SECRET}; for OCI Queue, the user in {@code t/user/f} */
-    static RawRequest sign(Dialect api, String key, RawRequest request, String server) {
+    static RawRequest sign(Api api, String key, RawRequest request, String server) {
         URI uri = URI.create(server + request.target());
         Map<String, String> headers = switch (api) {
             case SQS -> aws("sqs", key, request, uri);
@@ -47,8 +47,8 @@ final class Signatures {
     }
 
     /** Oracle's signer refuses a body unless the method usually has one. */
-    static boolean canSign(Dialect api, RawRequest request) {
-        return api != Dialect.OCI
+    static boolean canSign(Api api, RawRequest request) {
+        return api != Api.OCI
                 || request.body().isEmpty()
                 || request.method().startsWith("P");
     }
@@ -100,8 +100,8 @@ final class Signatures {
     }
 
     /** The section of an API in a keys file. The key {@code all} has all rights, {@code none} none, and {@code list} only that to list. */
-    static String keys(Dialect api) {
-        String entry = api == Dialect.OCI
+    static String keys(Api api) {
+        String entry = api == Api.OCI
                 ? "{id: t/%s/f, publicKey: \""
                         + Clients.PUBLIC_KEY.replace("\r", "").replace("\n", "\\n") + "\", actions: [%s]}"
                 : "{id: %s, secret: " + SECRET + ", actions: [%s]}";
@@ -110,6 +110,6 @@ final class Signatures {
                         api.name().toLowerCase(Locale.ROOT),
                         entry.formatted("all", "'*'"),
                         entry.formatted("none", ""),
-                        entry.formatted("list", api == Dialect.SQS ? "ListQueue*, ListTopics" : "ListQueue*"));
+                        entry.formatted("list", api == Api.SQS ? "ListQueue*, ListTopics" : "ListQueue*"));
     }
 }

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The conformance page of a dialect. Lists which statements of the wire contract are tested, and the evidence for each. The
+ * The conformance page of an API. Lists which statements of the wire contract are tested, and the evidence for each. The
  * sections of the contract are read from a test resource with a number and a title per line.
  */
 public final class ConformancePage {
@@ -57,21 +57,21 @@ public final class ConformancePage {
     }
 
     /**
-     * Reads the sections and the tests of a dialect.
+     * Reads the sections and the tests of an API.
      *
-     * @param dialect the name in file names, such as {@code sqs}
+     * @param api the name in file names, such as {@code sqs}
      * @param title the title of the page: what is tested
      * @param legend what the reader should know about the sections; ends a sentence that the page begins
      * @param tests the package of the tests, including its subpackages
      */
-    public static ConformancePage of(String dialect, String title, String legend, String tests) {
+    public static ConformancePage of(String api, String title, String legend, String tests) {
         List<Class<?>> types = new ClassFileImporter()
                 .importPath(Path.of("target", "test-classes", tests.replace('.', '/'))).stream()
                         .filter(type -> type.getSimpleName().matches(".*(Test|IT)"))
                         .<Class<?>>map(JavaClass::reflect)
                         .toList();
-        Path file = Path.of("docs", "conformance", dialect + ".md");
-        return new ConformancePage(title, legend, file, sections("/conformance/" + dialect + "-sections.txt"), types);
+        Path file = Path.of("docs", "conformance", api + ".md");
+        return new ConformancePage(title, legend, file, sections("/conformance/" + api + "-sections.txt"), types);
     }
 
     private static Map<String, String> sections(String resource) {

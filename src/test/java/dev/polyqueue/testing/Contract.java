@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Names the sections of a dialect's wire contract that a test covers, and the evidence for the statement that it tests. On a
+ * Names the sections of an API's wire contract that a test covers, and the evidence for the statement that it tests. On a
  * class, applies to all tests without an annotation of their own.
  */
 @Documented

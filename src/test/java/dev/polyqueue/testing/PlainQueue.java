@@ -2,7 +2,7 @@ package dev.polyqueue.testing;
 
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -45,7 +45,7 @@ public final class PlainQueue {
 
     /** A queue of SQS whose only consumer group has the same id. */
     public static Queue of(int id, String name) {
-        QueueKey key = new QueueKey(Dialect.SQS, "000000000000", "us-east-1", name);
+        QueueKey key = new QueueKey(Provider.AWS, "000000000000", "us-east-1", name);
         ConsumerGroup group =
                 new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
         QueueDefinition definition = new QueueDefinition(SETTINGS, Map.of(), Map.of());

@@ -87,7 +87,7 @@ class AboutController {
 
         static Api of(QueueAdminAdapter api) {
             return new Api(
-                    api.dialect().name(),
+                    api.api().name(),
                     api.defaultAccount(),
                     api.defaultRegion(),
                     new TreeSet<>(api.actions()),
@@ -101,7 +101,7 @@ class AboutController {
     @GetMapping("/apis")
     Apis listApis() {
         return new Apis(apis.all().stream()
-                .sorted(Comparator.comparing(QueueAdminAdapter::dialect))
+                .sorted(Comparator.comparing(QueueAdminAdapter::api))
                 .map(Api::of)
                 .toList());
     }

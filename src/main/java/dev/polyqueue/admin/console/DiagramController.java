@@ -174,7 +174,7 @@ class DiagramController {
                                             ? "queue"
                                             : "deadLetterQueue",
                                     entry.name(),
-                                    key.dialect().name(),
+                                    key.provider().queueApi().name(),
                                     key.account(),
                                     key.region(),
                                     key.name(),
@@ -225,7 +225,7 @@ class DiagramController {
                                             id,
                                             isDead ? "deadLetterQueue" : "consumerGroup",
                                             name,
-                                            key.dialect().name(),
+                                            key.provider().queueApi().name(),
                                             key.account(),
                                             key.region(),
                                             key.name(),
@@ -286,7 +286,7 @@ class DiagramController {
                     id,
                     kind,
                     name,
-                    key.dialect().topicApi().name(),
+                    key.provider().topicApi().name(),
                     key.account(),
                     key.region(),
                     key.name(),
@@ -298,7 +298,7 @@ class DiagramController {
         }
 
         private static String id(QueueKey key) {
-            return String.join("/", key.dialect().name(), key.account(), key.region(), key.name());
+            return String.join("/", key.provider().queueApi().name(), key.account(), key.region(), key.name());
         }
 
         CompletableFuture<Diagram> diagram(String part) {

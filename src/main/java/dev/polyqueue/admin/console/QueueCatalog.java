@@ -126,7 +126,7 @@ final class QueueCatalog {
                             .limit(5)
                             .map(entry -> entry.queue().key())
                             .map(key ->
-                                    "api=%s&account=%s&region=%s".formatted(key.dialect(), key.account(), key.region()))
+                                    "api=%s&account=%s&region=%s".formatted(key.provider().queueApi(), key.account(), key.region()))
                             .collect(Collectors.joining(", ")));
         }
         return fitting.stream()

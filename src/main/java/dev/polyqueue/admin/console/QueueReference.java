@@ -1,8 +1,9 @@
 package dev.polyqueue.admin.console;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 
@@ -22,11 +23,11 @@ record QueueReference(
         @Nullable String region) {
 
     /** @throws InvalidRequestException if there is no such API */
-    static @Nullable Dialect dialect(@Nullable String api) {
+    static @Nullable Provider provider(@Nullable String api) {
         return api == null
                 ? null
-                : Dialect.owners().stream()
-                        .filter(dialect -> dialect.name().equalsIgnoreCase(api))
+                : Stream.of(Provider.values())
+                        .filter(provider -> provider.queueApi().name().equalsIgnoreCase(api))
                         .findFirst()
                         .orElseThrow(() -> new InvalidRequestException("api must be SQS, OCI or MNS, not " + api));
     }
@@ -34,15 +35,15 @@ record QueueReference(
     /** The key that is meant if everything is given, else null. */
     @Nullable
     QueueKey key() {
-        Dialect dialect = dialect(api);
-        return dialect == null || account == null || region == null
+        Provider provider = provider(api);
+        return provider == null || account == null || region == null
                 ? null
-                : new QueueKey(dialect, account, region, queue);
+                : new QueueKey(provider, account, region, queue);
     }
 
     boolean fits(QueueKey key, String name) {
         return (queue.equals(name) || queue.equals(key.name()))
-                && (api == null || key.dialect() == dialect(api))
+                && (api == null || key.provider() == provider(api))
                 && (account == null || account.equals(key.account()))
                 && (region == null || region.equals(key.region()));
     }

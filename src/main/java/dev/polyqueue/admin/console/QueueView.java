@@ -49,7 +49,7 @@ record QueueView(
         Queue queue = entry.queue();
         Redrive redrive = queue.settings().redrive();
         return new QueueView(
-                queue.key().dialect().name(),
+                queue.key().provider().queueApi().name(),
                 queue.key().account(),
                 queue.key().region(),
                 entry.name(),

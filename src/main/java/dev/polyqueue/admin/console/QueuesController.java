@@ -14,7 +14,7 @@ import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -120,13 +120,13 @@ class QueuesController {
         if (limit < 1 || limit > MAX_PAGE) {
             throw new InvalidRequestException("limit must be from 1 to " + MAX_PAGE + ", not " + limit);
         }
-        Dialect dialect = QueueReference.dialect(api);
+        Provider provider = QueueReference.provider(api);
         AccountFilter accounts = AccountFilter.of(account, apis);
         Map<Long, Depth> depths = counts.latest();
         NavigableMap<Position, Entry> all = counts.sorted(
                 catalog.all().stream()
                         .filter(entry -> entry.isNamedLike(search))
-                        .filter(entry -> dialect == null || entry.queue().key().dialect() == dialect)
+                        .filter(entry -> provider == null || entry.queue().key().provider() == provider)
                         .filter(entry -> accounts.includes(entry.queue().account()))
                         .filter(entry ->
                                 empty || !isEmpty(depths.get(entry.queue().id()))),
@@ -229,11 +229,11 @@ class QueuesController {
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(required = false) @Nullable String region,
             @RequestBody Map<String, @Nullable Object> attributes) {
-        Dialect dialect = Objects.requireNonNull(QueueReference.dialect(api));
-        QueueAdminAdapter description = apis.of(dialect);
+        Provider provider = Objects.requireNonNull(QueueReference.provider(api));
+        QueueAdminAdapter description = apis.of(provider);
         QueueKey created = description.create(
                 new Account(
-                        dialect,
+                        provider,
                         Objects.requireNonNullElse(account, description.defaultAccount()),
                         Objects.requireNonNullElse(region, description.defaultRegion())),
                 attributes);

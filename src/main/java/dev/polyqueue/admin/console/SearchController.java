@@ -8,7 +8,7 @@ import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
@@ -123,8 +123,8 @@ class SearchController {
         }
         int firstId = Integer.parseInt(cursor.group(1));
         MessagePosition position = cursor.group(2) == null ? null : MessageView.position("after", cursor.group(2));
-        Map<Dialect, MessageFilter> filters = apis.all().stream()
-                .collect(Collectors.toMap(QueueAdminAdapter::dialect, api -> MessageFilter.of(parameters, api)));
+        Map<Provider, MessageFilter> filters = apis.all().stream()
+                .collect(Collectors.toMap(QueueAdminAdapter::provider, api -> MessageFilter.of(parameters, api)));
         AccountFilter accounts = AccountFilter.of(account, apis);
         List<Entry> queues = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()))
@@ -151,12 +151,12 @@ class SearchController {
 
         private final int queues;
         private final Deque<Target> targets;
-        private final Map<Dialect, MessageFilter> filters;
+        private final Map<Provider, MessageFilter> filters;
         private final int limit;
         private final long start = System.nanoTime();
         private final List<SearchResult> results = new ArrayList<>();
 
-        Search(int queues, Deque<Target> targets, Map<Dialect, MessageFilter> filters, int limit) {
+        Search(int queues, Deque<Target> targets, Map<Provider, MessageFilter> filters, int limit) {
             this.queues = queues;
             this.targets = targets;
             this.filters = filters;
@@ -170,7 +170,7 @@ class SearchController {
             }
             Queue queue = target.entry.queue();
             MessageFilter filter =
-                    Objects.requireNonNull(filters.get(queue.key().dialect()));
+                    Objects.requireNonNull(filters.get(queue.key().provider()));
             return search.page(queue, target.consumerGroup, filter, position, limit - results.size())
                     .thenComposeAsync(found -> add(target, found));
         }
@@ -203,7 +203,7 @@ class SearchController {
                 .flatMap(queue::consumerGroup)
                 .orElse(consumerGroup);
         return new SearchResult(
-                queue.key().dialect().name(),
+                queue.key().provider().queueApi().name(),
                 queue.account(),
                 queue.key().region(),
                 consumerGroup.isDeadLetterGroup()

@@ -1,7 +1,8 @@
 package dev.polyqueue.admin.console;
 
 import dev.polyqueue.api.TopicActions;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
@@ -21,12 +22,12 @@ import org.springframework.stereotype.Component;
 @ConditionalOnConsole
 class TopicApis {
 
-    private final Map<Dialect, TopicActions> actions;
-    private final Map<Dialect, PushSender> senders;
+    private final Map<Api, TopicActions> actions;
+    private final Map<Provider, PushSender> senders;
 
     TopicApis(List<TopicActions> actions, List<PushSender> senders) {
-        this.actions = actions.stream().collect(Collectors.toMap(TopicActions::dialect, each -> each));
-        this.senders = senders.stream().collect(Collectors.toMap(PushSender::dialect, each -> each));
+        this.actions = actions.stream().collect(Collectors.toMap(TopicActions::api, each -> each));
+        this.senders = senders.stream().collect(Collectors.toMap(PushSender::provider, each -> each));
     }
 
     /**
@@ -34,19 +35,19 @@ class TopicApis {
      * @throws InvalidRequestException if it has no topics
      */
     TopicActions named(@Nullable String api) {
-        String name = Objects.requireNonNullElse(api, Dialect.SNS.name());
+        String name = Objects.requireNonNullElse(api, Api.SNS.name());
         return actions.values().stream()
-                .filter(each -> each.dialect().name().equalsIgnoreCase(name))
+                .filter(each -> each.api().name().equalsIgnoreCase(name))
                 .findFirst()
                 .orElseThrow(() -> new InvalidRequestException("api must be SNS or MNS, not " + api));
     }
 
     TopicActions of(Topic topic) {
-        return Objects.requireNonNull(actions.get(topic.key().dialect().topicApi()));
+        return Objects.requireNonNull(actions.get(topic.key().provider().topicApi()));
     }
 
     /** Why the latest push from this server failed; empty if it did not. */
     Optional<Failure> latestFailure(Topic topic, Subscription subscription) {
-        return Objects.requireNonNull(senders.get(topic.key().dialect())).latestFailure(subscription);
+        return Objects.requireNonNull(senders.get(topic.key().provider())).latestFailure(subscription);
     }
 }

@@ -120,7 +120,7 @@ class TopicsController {
         TopicActions actions = topicApis.of(topic);
         List<Subscription> subscriptions = actions.subscriptions(topic);
         return new TopicView(
-                actions.dialect().name(),
+                actions.api().name(),
                 topic.key().account(),
                 topic.key().region(),
                 topic.key().name(),
@@ -203,7 +203,7 @@ class TopicsController {
                     all.stream().collect(Collectors.toMap(WaitingPushes::subscriptionId, Function.identity()));
             TopicActions actions = topicApis.of(topic);
             return new TopicDetails(
-                    actions.dialect().name(),
+                    actions.api().name(),
                     topic.key().account(),
                     topic.key().region(),
                     topic.key().name(),
@@ -239,16 +239,16 @@ class TopicsController {
     }
 
     private Account owner(TopicActions actions, @Nullable String account, @Nullable String region) {
-        QueueAdminAdapter api = apis.of(actions.dialect().owner());
+        QueueAdminAdapter api = apis.of(actions.api().provider());
         return new Account(
-                api.dialect(),
+                api.provider(),
                 Objects.requireNonNullElse(account, api.defaultAccount()),
                 Objects.requireNonNullElse(region, api.defaultRegion()));
     }
 
     private Topic find(TopicReference reference) {
         Account owner = owner(topicApis.named(reference.api), reference.account, reference.region);
-        return topics.find(new TopicKey(owner.dialect(), owner.id(), owner.region(), reference.topic))
+        return topics.find(new TopicKey(owner.provider(), owner.id(), owner.region(), reference.topic))
                 .orElseThrow(() -> InvalidRequestException.notFound("There is no topic " + reference.topic));
     }
 

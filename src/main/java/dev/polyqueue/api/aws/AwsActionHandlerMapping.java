@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws;
 
 import dev.polyqueue.api.dispatch.ApiHandlerMapping;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import java.util.Collections;
@@ -28,8 +28,8 @@ public class AwsActionHandlerMapping extends ApiHandlerMapping {
 
     private final Set<String> names = new TreeSet<>();
 
-    public AwsActionHandlerMapping(Dialect dialect) {
-        super(dialect);
+    public AwsActionHandlerMapping(Api api) {
+        super(api);
     }
 
     /**

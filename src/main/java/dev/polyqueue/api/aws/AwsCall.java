@@ -11,7 +11,7 @@ import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.api.aws.web.RequestBodies;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
 import java.util.Objects;
@@ -32,8 +32,8 @@ public abstract class AwsCall extends ApiCall {
     private @Nullable Signer signer;
     private boolean open;
 
-    protected AwsCall(Dialect dialect, ApiRequest request, Protocol protocol, AwsSettings settings) {
-        super(dialect, request);
+    protected AwsCall(Api api, ApiRequest request, Protocol protocol, AwsSettings settings) {
+        super(api, request);
         this.protocol = protocol;
         this.settings = settings;
         this.cors = new Cors(settings.corsOrigins());

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.dispatch;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
 import jakarta.servlet.ServletRequest;
@@ -20,7 +20,7 @@ public abstract class ApiCall {
     private static final String ATTRIBUTE = ApiCall.class.getName();
     private static final int MAX_PARSED_BYTES = 64 * 1024;
 
-    private final Dialect dialect;
+    private final Api api;
     private final ApiRequest request;
     private final long startNanos = System.nanoTime();
     private final CallEntries entries = new CallEntries();
@@ -36,8 +36,8 @@ public abstract class ApiCall {
     private volatile @Nullable String fault;
     private volatile @Nullable ClaimedMessages claimed;
 
-    protected ApiCall(Dialect dialect, ApiRequest request) {
-        this.dialect = dialect;
+    protected ApiCall(Api api, ApiRequest request) {
+        this.api = api;
         this.request = request;
     }
 
@@ -163,8 +163,8 @@ public abstract class ApiCall {
         return false;
     }
 
-    public final Dialect dialect() {
-        return dialect;
+    public final Api api() {
+        return api;
     }
 
     public final ApiRequest request() {

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.dispatch;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -22,5 +22,5 @@ import org.springframework.web.bind.annotation.RestController;
 public @interface ApiController {
 
     /** The API. */
-    Dialect value();
+    Api value();
 }

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.dispatch;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import java.util.Collections;
@@ -25,21 +25,21 @@ import org.springframework.web.util.ServletRequestPathUtils;
  */
 public class ApiHandlerMapping extends RequestMappingHandlerMapping {
 
-    private final Dialect dialect;
+    private final Api api;
     private final Map<Method, String> actions = new ConcurrentHashMap<>();
 
-    public ApiHandlerMapping(Dialect dialect) {
-        this.dialect = dialect;
+    public ApiHandlerMapping(Api api) {
+        this.api = api;
     }
 
-    public final Dialect dialect() {
-        return dialect;
+    public final Api api() {
+        return api;
     }
 
     @Override
     protected boolean isHandler(Class<?> type) {
         ApiController controller = AnnotatedElementUtils.findMergedAnnotation(type, ApiController.class);
-        return controller != null && controller.value() == dialect;
+        return controller != null && controller.value() == api;
     }
 
     /** The name of the operation that a method implements. By default, that of the method with a capital letter. */

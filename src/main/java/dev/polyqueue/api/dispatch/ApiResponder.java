@@ -2,13 +2,12 @@ package dev.polyqueue.api.dispatch;
 
 import dev.polyqueue.api.dispatch.ClaimedMessages.Outcome;
 import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.platform.tracing.ObservedRequest;
 import java.lang.reflect.Method;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +31,7 @@ public final class ApiResponder {
     /** Some clients close their side of the connection as soon as they have sent the request, but still read the response. */
     private static final long MAX_HALF_CLOSED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final Map<Dialect, Advice> advices = new EnumMap<>(Dialect.class);
+    private final Map<Api, Advice> advices = new EnumMap<>(Api.class);
     private final RequestObserver observer;
 
     private final @Nullable CallListener listener;
@@ -43,9 +42,9 @@ public final class ApiResponder {
         List<ControllerAdviceBean> all = ControllerAdviceBean.findAnnotatedBeans(context);
         for (String controller : context.getBeanNamesForAnnotation(ApiController.class)) {
             Class<?> type = Objects.requireNonNull(context.getType(controller));
-            Dialect dialect = Objects.requireNonNull(context.findAnnotationOnBean(controller, ApiController.class))
+            Api api = Objects.requireNonNull(context.findAnnotationOnBean(controller, ApiController.class))
                     .value();
-            advices.computeIfAbsent(dialect, missing -> Advice.of(type, all));
+            advices.computeIfAbsent(api, missing -> Advice.of(type, all));
         }
     }
 
@@ -95,7 +94,7 @@ public final class ApiResponder {
                 return cut(call);
             }
             call.settle(Outcome.WITHHELD);
-            Object error = Objects.requireNonNull(advices.get(call.dialect())).handle(cause, call);
+            Object error = Objects.requireNonNull(advices.get(call.api())).handle(cause, call);
             ApiResponse response = render(call, error, null);
             if (call.fault() == null) {
                 observer.failed(observed(call, response), cause);
@@ -127,7 +126,7 @@ public final class ApiResponder {
 
     private static ObservedRequest observed(ApiCall call, ApiResponse response) {
         String action = Objects.requireNonNullElse(call.action(), "unknown");
-        String api = call.dialect().name().toLowerCase(Locale.ROOT);
+        String api = call.api().label();
         return new ObservedRequest(call.request(), api, action, call.destination(), response.status(), call.elapsedNanos());
     }
 

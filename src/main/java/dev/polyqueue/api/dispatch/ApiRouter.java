@@ -1,6 +1,6 @@
 package dev.polyqueue.api.dispatch;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.BufferedRequest;
 import jakarta.servlet.http.HttpServletRequest;
@@ -18,12 +18,12 @@ import org.springframework.web.util.WebUtils;
 final class ApiRouter {
 
     private final List<ApiDetector> detectors;
-    private final Map<Dialect, ApiHandlerMapping> mappings;
+    private final Map<Api, ApiHandlerMapping> mappings;
     private final ApiResponder responder;
 
     ApiRouter(List<ApiDetector> detectors, List<ApiHandlerMapping> mappings, ApiResponder responder) {
         this.detectors = detectors;
-        this.mappings = mappings.stream().collect(Collectors.toMap(ApiHandlerMapping::dialect, Function.identity()));
+        this.mappings = mappings.stream().collect(Collectors.toMap(ApiHandlerMapping::api, Function.identity()));
         this.responder = responder;
     }
 
@@ -49,7 +49,7 @@ final class ApiRouter {
         try {
             Objects.requireNonNull(WebUtils.getNativeRequest(request, BufferedRequest.class))
                     .normalize(call.route(), call.parameters());
-            Objects.requireNonNull(mappings.get(call.dialect())).select(call, request);
+            Objects.requireNonNull(mappings.get(call.api())).select(call, request);
             call.routed();
             return true;
         } catch (Exception refused) {

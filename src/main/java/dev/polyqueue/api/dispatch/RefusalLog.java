@@ -12,14 +12,14 @@ final class RefusalLog {
     private static final long INTERVAL = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_LENGTH = 300;
 
-    private final String dialect;
+    private final String api;
     private final LongSupplier nanoTime;
     private long lastAt;
     private int number;
 
     /** @param nanoTime like {@link System#nanoTime} */
-    RefusalLog(String dialect, LongSupplier nanoTime) {
-        this.dialect = dialect;
+    RefusalLog(String api, LongSupplier nanoTime) {
+        this.api = api;
         this.nanoTime = nanoTime;
         this.lastAt = nanoTime.getAsLong() - INTERVAL;
     }
@@ -36,7 +36,7 @@ final class RefusalLog {
             log.warn(
                     "Refused a request from {} to {} (action {}): {}{}",
                     client,
-                    dialect,
+                    api,
                     action,
                     line.substring(0, Math.min(line.length(), MAX_LENGTH)),
                     number == 1 ? "" : " (and " + (number - 1) + " more since the last such line)");

@@ -84,7 +84,7 @@ final class RequestObserver implements MeterBinder {
     private static Timer timer(TimerKey key, MeterRegistry meters) {
         return Timer.builder("polyqueue.requests")
                 .description("time to handle a request, including the wait of long polls")
-                .tag("dialect", key.api())
+                .tag("api", key.api())
                 .tag("action", key.action())
                 .tag("outcome", key.outcome().name().toLowerCase(Locale.ROOT))
                 .serviceLevelObjectives(BUCKETS)

@@ -5,7 +5,7 @@ import dev.polyqueue.api.dispatch.CallEntries;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.Caller;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.security.keys.Rights;
@@ -53,12 +53,12 @@ public final class MnsCaller {
 
     /** @throws MnsException if the name is invalid, or the caller may not use the queue */
     public QueueKey queueKey(String name) {
-        return new QueueKey(Dialect.MNS, account.id(), account.region(), allowed(Names.checkQueue(name)));
+        return new QueueKey(Provider.ALIBABA, account.id(), account.region(), allowed(Names.checkQueue(name)));
     }
 
     /** @throws MnsException if the name is invalid, or the caller may not use the topic */
     public TopicKey topicKey(String name) {
-        return new TopicKey(Dialect.MNS, account.id(), account.region(), allowed(Names.checkTopic(name)));
+        return new TopicKey(Provider.ALIBABA, account.id(), account.region(), allowed(Names.checkTopic(name)));
     }
 
     /** @throws MnsException if the caller may not send messages to the queue */

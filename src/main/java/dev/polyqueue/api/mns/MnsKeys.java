@@ -1,6 +1,6 @@
 package dev.polyqueue.api.mns;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyFormat;
 import dev.polyqueue.security.keys.KeySetting;
@@ -57,8 +57,8 @@ public final class MnsKeys implements KeyFormat<String> {
     }
 
     @Override
-    public Dialect dialect() {
-        return Dialect.MNS;
+    public Provider provider() {
+        return Provider.ALIBABA;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci;
 
 import dev.polyqueue.api.oci.auth.SigningKeys;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyFormat;
 import java.security.PublicKey;
@@ -47,8 +47,8 @@ public final class OciKeys implements KeyFormat<PublicKey> {
     }
 
     @Override
-    public Dialect dialect() {
-        return Dialect.OCI;
+    public Provider provider() {
+        return Provider.OCI;
     }
 
     @Override

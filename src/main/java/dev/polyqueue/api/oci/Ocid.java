@@ -1,6 +1,6 @@
 package dev.polyqueue.api.oci;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -89,7 +89,7 @@ public record Ocid(String type, String region, String unique) {
 
     /** The key of the queue with this OCID in an account. */
     public QueueKey key(String account) {
-        return new QueueKey(Dialect.OCI, account, region, unique);
+        return new QueueKey(Provider.OCI, account, region, unique);
     }
 
     /** The OCID of the queue with that key. */

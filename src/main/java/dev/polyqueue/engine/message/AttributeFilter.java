@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 
 /** Decides at send time whether a message goes to a consumer group. */
 @FunctionalInterface
@@ -11,10 +11,10 @@ public interface AttributeFilter {
 
     boolean selects(Attributes attributes);
 
-    /** The filter language of a dialect. */
+    /** The filter language of an API. */
     interface Language {
 
-        Dialect dialect();
+        Provider provider();
 
         /** Compiles a filter, whose text was validated when it was set on the consumer group. */
         AttributeFilter compile(String text);

@@ -44,7 +44,7 @@ public record Attributes(List<Attribute> user, Map<String, String> system) {
      * A named value that the sender attached to a message.
      *
      * @param name as sent
-     * @param type the dialect's type name, with any label, as sent
+     * @param type the API's type name, with any label, as sent
      * @param value UTF-8 text or raw bytes
      * @param binary whether the value is raw bytes
      */

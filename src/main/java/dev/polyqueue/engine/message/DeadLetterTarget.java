@@ -22,7 +22,7 @@ public record DeadLetterTarget(
 
     /** Whether messages move here as soon as their last visibility timeout ends, instead of when a claim finds them. */
     public boolean onTimeout() {
-        return queue.key().dialect().deadLettersOnTimeout();
+        return queue.key().provider().deadLettersOnTimeout();
     }
 
     /**

@@ -335,7 +335,7 @@ public class MessageService {
      * number of messages moved.
      */
     public CompletableFuture<Integer> deadLetterExhausted(Queue queue, ConsumerGroup consumerGroup) {
-        if (queue.key().dialect().deadLettersOnTimeout()) {
+        if (queue.key().provider().deadLettersOnTimeout()) {
             return store.moveDueDeadLetters(queue);
         }
         int maxReceiveCount = queue.maxReceiveCount(consumerGroup);

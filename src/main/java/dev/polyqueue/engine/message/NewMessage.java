@@ -3,7 +3,7 @@ package dev.polyqueue.engine.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message to be sent, already validated by the dialect.
+ * A message to be sent, already validated by the API.
  *
  * @param body the payload; text is UTF-8
  * @param attributes user and system attributes

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.message;
 
-/** How long a receipt stays valid, which depends on the dialect. */
+/** How long a receipt stays valid, which depends on the API. */
 public enum ReceiptRule {
     /** Always, even after the message was received again (SQS standard queues). */
     ANY,

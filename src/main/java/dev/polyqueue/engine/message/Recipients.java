@@ -3,7 +3,7 @@ package dev.polyqueue.engine.message;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,20 +13,20 @@ import java.util.stream.Collectors;
 /** Finds the consumer groups that a message goes to. Caches compiled filters. */
 final class Recipients {
 
-    private record Filter(Dialect dialect, String text) {}
+    private record Filter(Provider provider, String text) {}
 
     private static final int MAX_CACHED_FILTERS = 10_000;
 
-    private final Map<Dialect, AttributeFilter.Language> languages;
+    private final Map<Provider, AttributeFilter.Language> languages;
     private final LoadingCache<Filter, AttributeFilter> compiled = Caffeine.newBuilder()
             .maximumSize(MAX_CACHED_FILTERS)
             .executor(Runnable::run)
             .build(this::compile);
 
-    /** @param languages the filter language of each dialect that has one */
+    /** @param languages the filter language of each provider that has one */
     Recipients(List<AttributeFilter.Language> languages) {
         this.languages = languages.stream()
-                .collect(Collectors.toUnmodifiableMap(AttributeFilter.Language::dialect, language -> language));
+                .collect(Collectors.toUnmodifiableMap(AttributeFilter.Language::provider, language -> language));
     }
 
     /** The enabled consumer groups whose filter selects the message, in the order of the queue's consumer groups. */
@@ -50,13 +50,13 @@ final class Recipients {
         if (consumerGroup.filter() == null) {
             return AttributeFilter.ALL;
         }
-        return compiled.get(new Filter(queue.key().dialect(), consumerGroup.filter()));
+        return compiled.get(new Filter(queue.key().provider(), consumerGroup.filter()));
     }
 
     private AttributeFilter compile(Filter filter) {
-        AttributeFilter.Language language = languages.get(filter.dialect());
+        AttributeFilter.Language language = languages.get(filter.provider());
         if (language == null) {
-            throw new IllegalStateException("dialect " + filter.dialect() + " has no filter language");
+            throw new IllegalStateException("provider " + filter.provider() + " has no filter language");
         }
         return language.compile(filter.text());
     }

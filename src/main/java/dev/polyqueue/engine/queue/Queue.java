@@ -86,7 +86,7 @@ public record Queue(
 
     /** Whether its messages can be dead-lettered or redriven to the given queue of the same provider. */
     public boolean mayMoveTo(Queue other) {
-        return kind == other.kind || key.dialect().deadLettersOnTimeout();
+        return kind == other.kind || key.provider().deadLettersOnTimeout();
     }
 
     /** Returns the retention cutoff: messages sent at or before it have expired. Times are epoch milliseconds. */

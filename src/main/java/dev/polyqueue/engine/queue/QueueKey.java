@@ -9,10 +9,10 @@ import jakarta.persistence.Enumerated;
  * case-sensitively.
  */
 @Embeddable
-public record QueueKey(@Enumerated(EnumType.STRING) Dialect dialect, String account, String region, String name) {
+public record QueueKey(@Enumerated(EnumType.STRING) Provider provider, String account, String region, String name) {
 
     /** The key of another queue in the same provider, account and region. */
     public QueueKey sibling(String otherName) {
-        return new QueueKey(dialect, account, region, otherName);
+        return new QueueKey(provider, account, region, otherName);
     }
 }

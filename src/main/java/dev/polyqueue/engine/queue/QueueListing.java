@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param after the last name on the previous page, or null for the first page
  */
 public record QueueListing(
-        Dialect dialect,
+        Provider provider,
         String account,
         String region,
         String prefix,

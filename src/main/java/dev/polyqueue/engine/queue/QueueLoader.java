@@ -34,13 +34,13 @@ public class QueueLoader {
         return find(key);
     }
 
-    /** The queues that name a dead-letter queue, of the dialects with {@link Dialect#deadLettersOnTimeout}. */
+    /** The queues that name a dead-letter queue, of the providers with {@link Provider#deadLettersOnTimeout}. */
     @Transactional(readOnly = true)
     public List<Queue> withDeadLettersOnTimeout() {
-        List<Dialect> dialects = Stream.of(Dialect.values())
-                .filter(Dialect::deadLettersOnTimeout)
+        List<Provider> providers = Stream.of(Provider.values())
+                .filter(Provider::deadLettersOnTimeout)
                 .toList();
-        return repository.findByQueueKeyDialectInAndDeadLetterQueueNotNull(dialects).stream()
+        return repository.findByQueueKeyProviderInAndDeadLetterQueueNotNull(providers).stream()
                 .map(this::detach)
                 .toList();
     }

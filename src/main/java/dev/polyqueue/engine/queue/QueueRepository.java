@@ -35,7 +35,7 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     List<QueueEntity> findAllByOrderById();
 
     @EntityGraph(attributePaths = "consumerGroups")
-    List<QueueEntity> findByQueueKeyDialectInAndDeadLetterQueueNotNull(List<Dialect> dialects);
+    List<QueueEntity> findByQueueKeyProviderInAndDeadLetterQueueNotNull(List<Provider> providers);
 
     /**
      * Lists the IDs of one page of queues, sorted by name.
@@ -44,13 +44,13 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
      */
     @Query("""
             select q.id from QueueEntity q
-            where q.queueKey.dialect = :dialect and q.queueKey.account = :account and q.queueKey.region = :region
+            where q.queueKey.provider = :provider and q.queueKey.account = :account and q.queueKey.region = :region
               and q.queueKey.name > :after and q.queueKey.name >= :prefix and locate(:prefix, q.queueKey.name) = 1
               and (:deadLetterQueue is null or q.deadLetterQueue = :deadLetterQueue)
             order by q.queueKey.name
             """)
     List<Long> findPageOfIds(
-            Dialect dialect,
+            Provider provider,
             String account,
             String region,
             String after,
@@ -59,6 +59,6 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
             Limit limit);
 
     @Query(
-            "select distinct q.queueKey.region from QueueEntity q where q.queueKey.dialect = :dialect order by q.queueKey.region")
-    List<String> findRegions(Dialect dialect);
+            "select distinct q.queueKey.region from QueueEntity q where q.queueKey.provider = :provider order by q.queueKey.region")
+    List<String> findRegions(Provider provider);
 }

@@ -126,7 +126,7 @@ public class QueueService {
         Queue after = save(entity); // locks the consumer groups before their message groups, as a send does
         Duration delay = change.definition().settings().delay();
         if (before.isFifo()
-                && before.key().dialect().delaysFifoRetroactively()
+                && before.key().provider().delaysFifoRetroactively()
                 && !delay.equals(before.settings().delay())) {
             messages.delayWaiting(before, delay);
         }
@@ -270,7 +270,7 @@ public class QueueService {
 
     private List<Queue> page(QueueListing listing, @Nullable String deadLetterQueue) {
         List<Long> ids = repository.findPageOfIds(
-                listing.dialect(),
+                listing.provider(),
                 listing.account(),
                 listing.region(),
                 Objects.requireNonNullElse(listing.after(), ""),
@@ -298,8 +298,8 @@ public class QueueService {
 
     /** The regions in which a provider has queues, in alphabetical order. */
     @Transactional(readOnly = true)
-    public List<String> regions(Dialect dialect) {
-        return repository.findRegions(dialect);
+    public List<String> regions(Provider provider) {
+        return repository.findRegions(provider);
     }
 
     /** A number that changes whenever a queue changes on any server. */

@@ -176,7 +176,7 @@ public class MessageTransfer {
         try (Reservation ignored = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
             if (messages.isEmpty()) {
                 moved = List.of();
-            } else if (source.key().dialect().deadLettersOnTimeout()) {
+            } else if (source.key().provider().deadLettersOnTimeout()) {
                 moved = moveToEitherKind(source, messages, destinations, now);
             } else if (source.isFifo()) {
                 moved = moveFifo(source, messages, destinations, now);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param id unique
  * @param queueId id of the queue that messages are moved out of
  * @param source key of that queue
- * @param destination name of the queue to move them to, in the same dialect, account and region; null to return each
+ * @param destination name of the queue to move them to, in the same provider, account and region; null to return each
  *     message to the queue that it was dead-lettered from
  * @param perSecond maximum number of messages per second, or null to let the service decide
  * @param failure why the task failed or, while it is running, why it has left messages in the queue; null if it has

@@ -151,8 +151,8 @@ class AccountRepository {
 
     /** Deletes the account's queues that are not in the snapshot. */
     private static final String DELETE_OTHER_QUEUES = """
-            DELETE FROM queue WHERE account = :account AND (dialect, region, name) NOT IN (
-              SELECT kept.dialect, kept.region, kept.name FROM snapshot
+            DELETE FROM queue WHERE account = :account AND (provider, region, name) NOT IN (
+              SELECT kept.provider, kept.region, kept.name FROM snapshot
               CROSS JOIN LATERAL jsonb_populate_recordset(NULL::queue, snapshot.queues) AS kept
               WHERE snapshot.account = :account AND snapshot.name = :name)
             RETURNING id
@@ -163,16 +163,16 @@ class AccountRepository {
      * ID, so that waiting receivers on other servers still recognize it.
      */
     private static final String RESTORE_QUEUES = """
-            INSERT INTO queue (id, dialect, account, region, name, kind, delay_ms, visibility_timeout_ms, retention_ms,
+            INSERT INTO queue (id, provider, account, region, name, kind, delay_ms, visibility_timeout_ms, retention_ms,
               receive_wait_ms, maximum_message_size, dead_letter_queue, max_receive_count, deduplication_scope,
               bucketing, attributes, tags, created_at, modified_at, version)
-            SELECT nextval('queue_number'), kept.dialect, kept.account, kept.region, kept.name, kept.kind, kept.delay_ms,
+            SELECT nextval('queue_number'), kept.provider, kept.account, kept.region, kept.name, kept.kind, kept.delay_ms,
               kept.visibility_timeout_ms, kept.retention_ms, kept.receive_wait_ms, kept.maximum_message_size,
               kept.dead_letter_queue, kept.max_receive_count, kept.deduplication_scope, kept.bucketing, kept.attributes,
               kept.tags, kept.created_at, kept.modified_at, 0 AS version
             FROM snapshot CROSS JOIN LATERAL jsonb_populate_recordset(NULL::queue, snapshot.queues) AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
-            ON CONFLICT (dialect, account, region, name) DO UPDATE
+            ON CONFLICT (provider, account, region, name) DO UPDATE
             SET kind = EXCLUDED.kind, delay_ms = EXCLUDED.delay_ms,
               visibility_timeout_ms = EXCLUDED.visibility_timeout_ms, retention_ms = EXCLUDED.retention_ms,
               receive_wait_ms = EXCLUDED.receive_wait_ms, maximum_message_size = EXCLUDED.maximum_message_size,
@@ -192,7 +192,7 @@ class AccountRepository {
               SELECT consumer.*, queue.id AS current_queue_id, nextval('consumer_group_number') AS new_id FROM snapshot
               CROSS JOIN LATERAL jsonb_array_elements(snapshot.queues) AS definition(queue)
               CROSS JOIN LATERAL jsonb_populate_record(NULL::queue, definition.queue) AS kept_queue
-              JOIN queue ON queue.dialect = kept_queue.dialect AND queue.account = kept_queue.account
+              JOIN queue ON queue.provider = kept_queue.provider AND queue.account = kept_queue.account
                 AND queue.region = kept_queue.region AND queue.name = kept_queue.name
               CROSS JOIN LATERAL jsonb_populate_recordset(NULL::consumer_group, definition.queue -> 'consumer_groups') AS consumer
               WHERE snapshot.account = :account AND snapshot.name = :name),
@@ -209,9 +209,9 @@ class AccountRepository {
 
     /** Recreates the snapshot's topics under new IDs. */
     private static final String RESTORE_TOPICS = """
-            INSERT INTO topic (id, dialect, account, region, name, maximum_message_size, retention_ms, attributes,
+            INSERT INTO topic (id, provider, account, region, name, maximum_message_size, retention_ms, attributes,
               tags, deduplication_scope, created_at, modified_at)
-            SELECT nextval('topic_number'), kept.dialect, kept.account, kept.region, kept.name, kept.maximum_message_size,
+            SELECT nextval('topic_number'), kept.provider, kept.account, kept.region, kept.name, kept.maximum_message_size,
               kept.retention_ms, kept.attributes, coalesce(kept.tags, '{}'), kept.deduplication_scope, kept.created_at, kept.modified_at
             FROM snapshot CROSS JOIN LATERAL jsonb_populate_recordset(NULL::topic, snapshot.topics) AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
@@ -231,7 +231,7 @@ class AccountRepository {
             FROM snapshot
             CROSS JOIN LATERAL jsonb_array_elements(snapshot.topics) AS definition(topic)
             CROSS JOIN LATERAL jsonb_populate_record(NULL::topic, definition.topic) AS kept_topic
-            JOIN topic ON topic.dialect = kept_topic.dialect AND topic.account = kept_topic.account
+            JOIN topic ON topic.provider = kept_topic.provider AND topic.account = kept_topic.account
               AND topic.region = kept_topic.region AND topic.name = kept_topic.name
             CROSS JOIN LATERAL jsonb_populate_recordset(NULL::subscription, definition.topic -> 'subscriptions') AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
@@ -241,8 +241,8 @@ class AccountRepository {
     private static final String KEPT_DEDUPLICATION_IDS = """
             SELECT topic.id, kept.deduplication_ids FROM snapshot
             CROSS JOIN LATERAL jsonb_to_recordset(snapshot.topics)
-                       AS kept(dialect text, region text, name text, deduplication_ids text)
-            JOIN topic ON topic.dialect = kept.dialect AND topic.account = snapshot.account
+                       AS kept(provider text, region text, name text, deduplication_ids text)
+            JOIN topic ON topic.provider = kept.provider AND topic.account = snapshot.account
               AND topic.region = kept.region AND topic.name = kept.name
             WHERE snapshot.account = :account AND snapshot.name = :name AND kept.deduplication_ids IS NOT NULL
             ORDER BY topic.id

@@ -155,7 +155,7 @@ public final class AccountTime {
 
     private CompletableFuture<Void> moveDueDeadLetters(String account) {
         return CompletableFuture.allOf(queues.ofAccount(account).stream()
-                .filter(queue -> queue.key().dialect().deadLettersOnTimeout()
+                .filter(queue -> queue.key().provider().deadLettersOnTimeout()
                         && queue.settings().redrive() != null)
                 .map(queue -> messages.deadLetterExhausted(queue, queue.primary()))
                 .toArray(CompletableFuture[]::new));

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -36,7 +36,7 @@ final class PushAttempts {
     private final PushService store;
     private final QueueService queues;
     private final MessageService messages;
-    private final Map<Dialect, PushSender> pushSenders;
+    private final Map<Provider, PushSender> pushSenders;
     private final List<PushObserver> observers;
     private final Clocks clocks;
     private final Executor lookups;
@@ -57,7 +57,7 @@ final class PushAttempts {
         this.queues = queues;
         this.messages = messages;
         this.pushSenders = pushSenders.stream()
-                .collect(Collectors.toUnmodifiableMap(PushSender::dialect, pushSender -> pushSender));
+                .collect(Collectors.toUnmodifiableMap(PushSender::provider, pushSender -> pushSender));
         this.observers = List.copyOf(observers);
         this.clocks = clocks;
         this.lookups = lookups;
@@ -245,9 +245,9 @@ final class PushAttempts {
     }
 
     private PushSender pushSender(Topic topic) {
-        PushSender pushSender = pushSenders.get(topic.key().dialect());
+        PushSender pushSender = pushSenders.get(topic.key().provider());
         if (pushSender == null) {
-            throw new IllegalStateException("dialect " + topic.key().dialect() + " has no push sender");
+            throw new IllegalStateException("provider " + topic.key().provider() + " has no push sender");
         }
         return pushSender;
     }

@@ -2,7 +2,7 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats and delivers the messages of one provider's topics. */
 public interface PushSender {
 
-    Dialect dialect();
+    Provider provider();
 
     /** A human-readable reason why a subscribed queue refuses the message; empty if it accepts it. */
     default Optional<String> refusal(Push push, Queue queue) {

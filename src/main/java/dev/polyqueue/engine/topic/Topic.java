@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +54,7 @@ public record Topic(
         }
         return location == null
                 ? key.queue(name)
-                : new QueueKey(key.dialect(), location.account(), location.region(), name);
+                : new QueueKey(key.provider(), location.account(), location.region(), name);
     }
 
     public Optional<Subscription> subscription(String name) {
@@ -113,11 +113,11 @@ public record Topic(
      * The full name of a topic. The name is unique within its provider, account and region and is compared
      * case-sensitively.
      */
-    public record TopicKey(Dialect dialect, String account, String region, String name) {
+    public record TopicKey(Provider provider, String account, String region, String name) {
 
         /** The key of a queue in the same provider, account and region. */
         public QueueKey queue(String queueName) {
-            return new QueueKey(dialect, account, region, queueName);
+            return new QueueKey(provider, account, region, queueName);
         }
     }
 }

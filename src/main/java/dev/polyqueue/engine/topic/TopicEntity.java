@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.sql.JsonMapConverter;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -38,7 +38,7 @@ class TopicEntity {
     private Long id;
 
     @Enumerated(EnumType.STRING)
-    private Dialect dialect;
+    private Provider provider;
 
     private String account;
     private String region;
@@ -74,7 +74,7 @@ class TopicEntity {
     protected TopicEntity() {}
 
     TopicEntity(TopicKey key, TopicDefinition definition, Instant now) {
-        this.dialect = key.dialect();
+        this.provider = key.provider();
         this.account = key.account();
         this.region = key.region();
         this.name = key.name();
@@ -83,7 +83,7 @@ class TopicEntity {
     }
 
     TopicKey key() {
-        return new TopicKey(dialect, account, region, name);
+        return new TopicKey(provider, account, region, name);
     }
 
     TopicDefinition definition() {

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param after the last name on the previous page, or null for the first page
  */
 public record TopicListing(
-        Dialect dialect,
+        Provider provider,
         String account,
         String region,
         String prefix,

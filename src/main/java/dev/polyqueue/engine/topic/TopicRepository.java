@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import jakarta.persistence.LockModeType;
 import java.time.Instant;
@@ -14,52 +14,52 @@ import org.springframework.data.jpa.repository.Query;
 
 interface TopicRepository extends JpaRepository<TopicEntity, Long> {
 
-    Optional<TopicEntity> findByDialectAndAccountAndRegionAndName(
-            Dialect dialect, String account, String region, String name);
+    Optional<TopicEntity> findByProviderAndAccountAndRegionAndName(
+            Provider provider, String account, String region, String name);
 
     @Lock(LockModeType.PESSIMISTIC_WRITE)
-    Optional<TopicEntity> findForUpdateByDialectAndAccountAndRegionAndName(
-            Dialect dialect, String account, String region, String name);
+    Optional<TopicEntity> findForUpdateByProviderAndAccountAndRegionAndName(
+            Provider provider, String account, String region, String name);
 
     default Optional<TopicEntity> find(TopicKey key) {
-        return findByDialectAndAccountAndRegionAndName(key.dialect(), key.account(), key.region(), key.name());
+        return findByProviderAndAccountAndRegionAndName(key.provider(), key.account(), key.region(), key.name());
     }
 
     /** Locks a topic and its subscriptions against changes until the transaction ends. */
     default Optional<TopicEntity> lock(TopicKey key) {
-        return findForUpdateByDialectAndAccountAndRegionAndName(key.dialect(), key.account(), key.region(), key.name());
+        return findForUpdateByProviderAndAccountAndRegionAndName(key.provider(), key.account(), key.region(), key.name());
     }
 
     @Query("""
             select t from TopicEntity t
-            where t.dialect = :dialect and t.account = :account and t.region = :region
+            where t.provider = :provider and t.account = :account and t.region = :region
               and t.name > :after and t.name >= :prefix and locate(:prefix, t.name) = 1
             order by t.name
             """)
     List<TopicEntity> findPage(
-            Dialect dialect, String account, String region, String after, String prefix, Limit limit);
+            Provider provider, String account, String region, String after, String prefix, Limit limit);
 
     @Query("""
             select s from SubscriptionEntity s join fetch s.topic t
-            where t.dialect = :dialect and t.region = :region and s.id > :afterId
+            where t.provider = :provider and t.region = :region and s.id > :afterId
               and cast(function('jsonb_extract_path_text', s.attributes, :attribute) as String) = :value
             order by s.id
             """)
     List<SubscriptionEntity> findSubscriptions(
-            Dialect dialect, String region, String attribute, String value, long afterId, Limit limit);
+            Provider provider, String region, String attribute, String value, long afterId, Limit limit);
 
     /** A topic and the earliest expiry time among its subscriptions. */
-    record Expiry(Dialect dialect, String account, String region, String name, Instant at) {
+    record Expiry(Provider provider, String account, String region, String name, Instant at) {
 
         TopicKey topic() {
-            return new TopicKey(dialect, account, region, name);
+            return new TopicKey(provider, account, region, name);
         }
     }
 
     @Query("""
-            select t.dialect, t.account, t.region, t.name, min(s.expiresAt) from SubscriptionEntity s join s.topic t
+            select t.provider, t.account, t.region, t.name, min(s.expiresAt) from SubscriptionEntity s join s.topic t
             where s.expiresAt <= :time
-            group by t.dialect, t.account, t.region, t.name
+            group by t.provider, t.account, t.region, t.name
             """)
     List<Expiry> findExpiries(Instant time);
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -96,7 +96,7 @@ public class TopicService {
     @Transactional(readOnly = true)
     public List<Topic> list(TopicListing listing) {
         return toTopics(repository.findPage(
-                listing.dialect(),
+                listing.provider(),
                 listing.account(),
                 listing.region(),
                 Objects.requireNonNullElse(listing.after(), ""),
@@ -111,8 +111,8 @@ public class TopicService {
      */
     @Transactional(readOnly = true)
     public List<TopicSubscription> listSubscriptions(
-            Dialect dialect, String region, String attribute, String value, long afterId, int limit) {
-        return repository.findSubscriptions(dialect, region, attribute, value, afterId, Limit.of(limit)).stream()
+            Provider provider, String region, String attribute, String value, long afterId, int limit) {
+        return repository.findSubscriptions(provider, region, attribute, value, afterId, Limit.of(limit)).stream()
                 .map(subscription -> new TopicSubscription(subscription.topic().key(), subscription.toSubscription()))
                 .toList();
     }

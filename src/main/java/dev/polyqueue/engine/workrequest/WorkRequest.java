@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.workrequest;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record WorkRequest(
         String id,
-        Dialect dialect,
+        Provider provider,
         String account,
         String operation,
         String owner,

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.workrequest;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.sql.JsonMapConverter;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import jakarta.persistence.Column;
@@ -25,7 +25,7 @@ class WorkRequestEntity {
     private String id;
 
     @Enumerated(EnumType.STRING)
-    private Dialect dialect;
+    private Provider provider;
 
     private String account;
     private String operation;
@@ -46,7 +46,7 @@ class WorkRequestEntity {
 
     WorkRequestEntity(WorkRequest request) {
         this.id = request.id();
-        this.dialect = request.dialect();
+        this.provider = request.provider();
         this.account = request.account();
         this.operation = request.operation();
         this.owner = request.owner();
@@ -64,7 +64,7 @@ class WorkRequestEntity {
         Retry retry = retryToken == null ? null : new Retry(retryScope, retryToken, fingerprint);
         return new WorkRequest(
                 id,
-                dialect,
+                provider,
                 account,
                 operation,
                 owner,

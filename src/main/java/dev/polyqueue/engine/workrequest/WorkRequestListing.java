@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.workrequest;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param after end of the previous page, or null for the first page
  */
 public record WorkRequestListing(
-        Dialect dialect,
+        Provider provider,
         String account,
         @Nullable String owner,
         @Nullable Position after,

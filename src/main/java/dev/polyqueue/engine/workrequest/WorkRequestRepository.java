@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.workrequest;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,39 +12,39 @@ import org.springframework.data.jpa.repository.Query;
 
 interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String> {
 
-    Optional<WorkRequestEntity> findByDialectAndId(Dialect dialect, String id);
+    Optional<WorkRequestEntity> findByProviderAndId(Provider provider, String id);
 
-    Optional<WorkRequestEntity> findByDialectAndRetryScopeAndRetryToken(Dialect dialect, String scope, String token);
+    Optional<WorkRequestEntity> findByProviderAndRetryScopeAndRetryToken(Provider provider, String scope, String token);
 
     /** Lists work requests, newest first, starting after the one with the given time and ID. */
     @Query("""
             select w from WorkRequestEntity w
-            where w.dialect = :dialect and w.account = :account and (:owner is null or w.owner = :owner)
+            where w.provider = :provider and w.account = :account and (:owner is null or w.owner = :owner)
               and w.acceptedAt <= :acceptedAt and (w.acceptedAt < :acceptedAt or w.id < :id)
             order by w.acceptedAt desc, w.id desc
             """)
     List<WorkRequestEntity> findPage(
-            Dialect dialect, String account, @Nullable String owner, Instant acceptedAt, String id, Limit limit);
+            Provider provider, String account, @Nullable String owner, Instant acceptedAt, String id, Limit limit);
 
     @Query("""
             select w from WorkRequestEntity w
-            where w.dialect = :dialect and w.account = :account and w.operation in :operations and w.acceptedAt > :after
+            where w.provider = :provider and w.account = :account and w.operation in :operations and w.acceptedAt > :after
             order by w.acceptedAt desc, w.id desc
             """)
     List<WorkRequestEntity> findLatest(
-            Dialect dialect, String account, List<String> operations, Instant after, Limit limit);
+            Provider provider, String account, List<String> operations, Instant after, Limit limit);
 
     @Modifying
     @Query(
-            "update WorkRequestEntity set fingerprint = :fingerprint where dialect = :dialect and id = :id and retryToken is not null")
-    void replaceFingerprint(Dialect dialect, String id, String fingerprint);
+            "update WorkRequestEntity set fingerprint = :fingerprint where provider = :provider and id = :id and retryToken is not null")
+    void replaceFingerprint(Provider provider, String id, String fingerprint);
 
     @Modifying
     @Query("""
             update WorkRequestEntity set retryScope = null, retryToken = null, fingerprint = null
-            where dialect = :dialect and id = :id
+            where provider = :provider and id = :id
             """)
-    void clearToken(Dialect dialect, String id);
+    void clearToken(Provider provider, String id);
 
     @Modifying
     @Query("""
@@ -54,8 +54,8 @@ interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String>
     int clearTokensAcceptedBefore(Instant before);
 
     @Modifying
-    @Query("delete from WorkRequestEntity where dialect = :dialect and account = :account and operation in :operations")
-    void deleteOfOperations(Dialect dialect, String account, List<String> operations);
+    @Query("delete from WorkRequestEntity where provider = :provider and account = :account and operation in :operations")
+    void deleteOfOperations(Provider provider, String account, List<String> operations);
 
     @Modifying
     @Query("delete from WorkRequestEntity where acceptedAt < :before")

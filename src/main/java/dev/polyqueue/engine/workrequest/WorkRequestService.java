@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.workrequest;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
@@ -34,38 +34,38 @@ public class WorkRequestService {
     public boolean add(WorkRequest request) {
         Retry retry = request.retry();
         if (retry != null
-                && findByToken(request.dialect(), retry.scope(), retry.token()).isPresent()) {
+                && findByToken(request.provider(), retry.scope(), retry.token()).isPresent()) {
             return false;
         }
         repository.saveAndFlush(new WorkRequestEntity(request));
         return true;
     }
 
-    public Optional<WorkRequest> find(Dialect dialect, String id) {
-        return repository.findByDialectAndId(dialect, id).map(WorkRequestEntity::toWorkRequest);
+    public Optional<WorkRequest> find(Provider provider, String id) {
+        return repository.findByProviderAndId(provider, id).map(WorkRequestEntity::toWorkRequest);
     }
 
-    public Optional<WorkRequest> findByToken(Dialect dialect, String scope, String token) {
+    public Optional<WorkRequest> findByToken(Provider provider, String scope, String token) {
         return repository
-                .findByDialectAndRetryScopeAndRetryToken(dialect, scope, token)
+                .findByProviderAndRetryScopeAndRetryToken(provider, scope, token)
                 .map(WorkRequestEntity::toWorkRequest);
     }
 
     /** Invalidates a request's retry token, if it has one. Called when the resource that it created is deleted. */
-    public void invalidateToken(Dialect dialect, String id) {
-        repository.replaceFingerprint(dialect, id, Retry.INVALIDATED);
+    public void invalidateToken(Provider provider, String id) {
+        repository.replaceFingerprint(provider, id, Retry.INVALIDATED);
     }
 
     /** Frees a request's retry token, so that another request can use it. */
-    public void removeToken(Dialect dialect, String id) {
-        repository.clearToken(dialect, id);
+    public void removeToken(Provider provider, String id) {
+        repository.clearToken(provider, id);
     }
 
     public List<WorkRequest> list(WorkRequestListing listing) {
         Position after = Objects.requireNonNullElse(listing.after(), START);
         return repository
                 .findPage(
-                        listing.dialect(),
+                        listing.provider(),
                         listing.account(),
                         listing.owner(),
                         Instant.ofEpochMilli(after.acceptedAt()),
@@ -81,17 +81,17 @@ public class WorkRequestService {
      *
      * @param after only requests accepted after this time, in epoch milliseconds
      */
-    public List<WorkRequest> latest(Dialect dialect, String account, List<String> operations, long after, int limit) {
+    public List<WorkRequest> latest(Provider provider, String account, List<String> operations, long after, int limit) {
         return repository
-                .findLatest(dialect, account, operations, Instant.ofEpochMilli(after), Limit.of(limit))
+                .findLatest(provider, account, operations, Instant.ofEpochMilli(after), Limit.of(limit))
                 .stream()
                 .map(WorkRequestEntity::toWorkRequest)
                 .toList();
     }
 
     /** Deletes an account's requests for the given operations. */
-    public void remove(Dialect dialect, String account, List<String> operations) {
-        repository.deleteOfOperations(dialect, account, operations);
+    public void remove(Provider provider, String account, List<String> operations) {
+        repository.deleteOfOperations(provider, account, operations);
     }
 
     /**

@@ -95,7 +95,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
                 .help("attempts of this server to push a message to a subscription of the topic");
         Map<Labels, Counts> all = new HashMap<>();
         ownSeries.values().forEach(series -> all.put(labels(series.key), series.counts));
-        all.put(Labels.of("dialect", "", "account", "", "region", "", "topic", QueueCollector.OTHERS), others);
+        all.put(Labels.of("api", "", "account", "", "region", "", "topic", QueueCollector.OTHERS), others);
         all.forEach((topic, counts) -> {
             add(published, topic, counts.published);
             add(skipped, topic, counts.skipped);
@@ -133,8 +133,8 @@ final class PushMetrics implements PushObserver, MultiCollector {
 
     private static Labels labels(TopicKey key) {
         return Labels.of(
-                "dialect",
-                QueueCollector.name(key.dialect().topicApi()),
+                "api",
+                key.provider().topicApi().label(),
                 "account",
                 key.account(),
                 "region",

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.metrics;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.message.search.QueueDepths.Move;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -55,7 +55,7 @@ final class QueueCollector implements MultiCollector {
     }
 
     private void addDepths(QueueSeries series, DepthCache.Snapshot counted) {
-        Depth others = new Depth(0, new QueueKey(Dialect.SQS, "", "", OTHERS), 0, 0, 0, 0, 0, 0, -1);
+        Depth others = new Depth(0, new QueueKey(Provider.AWS, "", "", OTHERS), 0, 0, 0, 0, 0, 0, -1);
         for (Depth depth : counted.depths()) {
             if (reported.hasOwnSeries(depth.queueId())) {
                 series.depth(labels(depth.key()), depth, counted.at());
@@ -64,11 +64,11 @@ final class QueueCollector implements MultiCollector {
             }
         }
         series.depth(labels("", "", "", OTHERS), others, counted.at());
-        for (Dialect dialect : Dialect.owners()) {
+        for (Provider provider : Provider.values()) {
             long queues = counted.depths().stream()
-                    .filter(depth -> depth.key().dialect() == dialect)
+                    .filter(depth -> depth.key().provider() == provider)
                     .count();
-            series.queues(Labels.of("dialect", name(dialect)), queues);
+            series.queues(Labels.of("api", provider.queueApi().label()), queues);
         }
     }
 
@@ -103,11 +103,11 @@ final class QueueCollector implements MultiCollector {
     }
 
     private static Labels labels(QueueKey key) {
-        return labels(name(key.dialect()), key.account(), key.region(), key.name());
+        return labels(key.provider().queueApi().label(), key.account(), key.region(), key.name());
     }
 
-    private static Labels labels(String dialect, String account, String region, String queue) {
-        return Labels.of("dialect", dialect, "account", account, "region", region, "queue", queue);
+    private static Labels labels(String api, String account, String region, String queue) {
+        return Labels.of("api", api, "account", account, "region", region, "queue", queue);
     }
 
     /** Formats an enum constant as a label value. */

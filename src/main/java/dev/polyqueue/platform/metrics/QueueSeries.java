@@ -63,8 +63,8 @@ final class QueueSeries {
         add(noisy, queue, depth.noisyMessageGroups());
     }
 
-    void queues(Labels dialect, long count) {
-        add(queues, dialect, count);
+    void queues(Labels api, long count) {
+        add(queues, api, count);
     }
 
     void move(Labels queue, long messagesMoved, long messagesToMove) {

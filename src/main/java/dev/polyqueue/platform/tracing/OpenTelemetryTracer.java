@@ -63,7 +63,7 @@ final class OpenTelemetryTracer implements RequestTracer, AutoCloseable {
                 .name(observed.api() + " " + observed.action())
                 .kind(Span.Kind.SERVER)
                 .startTimestamp(Clock.getDefault().now() - observed.nanos(), TimeUnit.NANOSECONDS)
-                .tag("polyqueue.dialect", observed.api())
+                .tag("polyqueue.api", observed.api())
                 .tag("polyqueue.action", observed.action())
                 .tag("http.request.method", request.method())
                 .tag("http.response.status_code", observed.status())

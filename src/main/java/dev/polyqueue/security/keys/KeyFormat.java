@@ -1,14 +1,13 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import java.util.Collection;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Describes an API's keys and how to read them. Each API has one implementation.
+ * Describes a provider's keys and how to read them. Each provider has one implementation.
  *
  * @param <S> the type of the secret or public key that verifies signatures
  */
@@ -16,14 +15,14 @@ public interface KeyFormat<S> {
 
     /** The API's display name. */
     default String api() {
-        return dialect().name();
+        return provider().queueApi().name();
     }
 
-    Dialect dialect();
+    Provider provider();
 
     /** The name of the API's section in the keys file. */
     default String section() {
-        return dialect().name().toLowerCase(Locale.ROOT);
+        return provider().queueApi().label();
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.platform.settings.InvalidSettingException;
-import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -38,8 +38,8 @@ public record KeysSettings(@Nullable String keysFile) {
     public static boolean isSecured(Environment environment) {
         return of(environment).keysFile() != null
                 || isAnySetBelow("spring.security.oauth2.client", environment)
-                || Dialect.owners().stream()
-                        .map(dialect -> PREFIX + "." + dialect.name().toLowerCase(Locale.ROOT) + ".keys")
+                || Stream.of(Provider.values())
+                        .map(provider -> PREFIX + "." + provider.queueApi().label() + ".keys")
                         .anyMatch(list -> isAnySetBelow(list, environment));
     }
 

@@ -34,7 +34,7 @@ final class MessageQuotas {
                                 .map(DepthCache.Snapshot::depths)
                                 .orElse(List.of());
                 long stored = all.stream()
-                        .filter(depth -> depth.key().dialect() == api.format().dialect() && isFor(key, depth.key()))
+                        .filter(depth -> depth.key().provider() == api.format().provider() && isFor(key, depth.key()))
                         .mapToLong(Depth::total)
                         .sum();
                 key.quota().setStoredMessages(stored);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.admin.console.LastHour.Minutes;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import java.util.List;
@@ -21,7 +21,7 @@ class LastHourTest {
     private long now;
     private final LastHour lastHour = new LastHour(
             () -> Optional.of(List.of(
-                    new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), waiting, 0, 0, 0, 0, 0, -1))),
+                    new Depth(QUEUE, new QueueKey(Provider.AWS, "1", "here", "orders"), waiting, 0, 0, 0, 0, 0, -1))),
             (event, queue) -> event == Event.SENT ? sent : 0,
             () -> now);
 

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import java.util.List;
@@ -24,7 +24,7 @@ class LatestActivityTest {
             () -> {
                 counts++;
                 return Optional.of(List.of(
-                        new Depth(QUEUE, new QueueKey(Dialect.SQS, "1", "here", "orders"), sent, 0, 0, 0, 0, 0, -1)));
+                        new Depth(QUEUE, new QueueKey(Provider.AWS, "1", "here", "orders"), sent, 0, 0, 0, 0, 0, -1)));
             },
             () -> Set.of(QUEUE),
             (event, queue) -> event == Event.SENT ? sent : 0,

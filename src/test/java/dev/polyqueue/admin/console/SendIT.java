@@ -12,7 +12,7 @@ import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.api.oci.conformance.Clients;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.TestServer;
@@ -173,7 +173,7 @@ class SendIT {
         String back = client.createQueue("back");
         TestServer.shared()
                 .bean(QueueService.class)
-                .change(new QueueKey(Dialect.SQS, client.account, "us-east-1", "front"), definition -> {
+                .change(new QueueKey(Provider.AWS, client.account, "us-east-1", "front"), definition -> {
                     Map<String, String> attributes = new HashMap<>(definition.attributes());
                     attributes.put("moveTo", "back");
                     return definition.withAttributes(attributes);

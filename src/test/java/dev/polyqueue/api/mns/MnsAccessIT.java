@@ -9,7 +9,7 @@ import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.api.mns.subscription.SubscribeRequest;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -76,7 +76,7 @@ class MnsAccessIT {
     /** Such a subscription comes from a queue file, or from the time before the server had keys. */
     @Test
     void anExistingSubscriptionOfAnotherHostGetsNoPushes() {
-        TopicKey key = new TopicKey(Dialect.MNS, Mns.ACCOUNT, "cn-local", topic.substring("/topics/".length()));
+        TopicKey key = new TopicKey(Provider.ALIBABA, Mns.ACCOUNT, "cn-local", topic.substring("/topics/".length()));
         Subscription subscription = server.bean(TopicService.class)
                 .subscribe(key, new SubscribeRequest(receiver.url(), null, null, null).toDraft("s"))
                 .flatMap(subscribed -> subscribed.subscription("s"))

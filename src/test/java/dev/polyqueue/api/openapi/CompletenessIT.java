@@ -7,7 +7,7 @@ import dev.polyqueue.api.aws.sns.action.SnsActions;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.Test;
 
-/** The documents of SQS and SNS describe exactly the actions that exist. Each other dialect has a {@code RoutesDescribedIT}. */
+/** The documents of SQS and SNS describe exactly the actions that exist. Each other API has a {@code RoutesDescribedIT}. */
 class CompletenessIT {
 
     private static AwsActionHandlerMapping mapping(String service) {

@@ -9,7 +9,7 @@ import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 class ConsumerGroupReceiversTest {
 
-    private static final QueueKey KEY = new QueueKey(Dialect.SQS, "000000000000", "us-east-1", "orders");
+    private static final QueueKey KEY = new QueueKey(Provider.AWS, "000000000000", "us-east-1", "orders");
     private static final int GROUP = 1;
     private static final int SIDE = 2;
     private static final long TIMEOUT = 30_000;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class QueueCacheTest {
 
-    private static final QueueKey KEY = new QueueKey(Dialect.SQS, "000000000000", "us-east-1", "known");
+    private static final QueueKey KEY = new QueueKey(Provider.AWS, "000000000000", "us-east-1", "known");
     private static final Queue QUEUE = new Queue(
             1,
             KEY,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.InFlightPushes.Permit;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
@@ -134,7 +134,7 @@ class InFlightPushesTest {
                 0);
         Topic topic = new Topic(
                 3,
-                new TopicKey(Dialect.MNS, "1", "r", "t"),
+                new TopicKey(Provider.ALIBABA, "1", "r", "t"),
                 new TopicDefinition(1_024, Duration.ofDays(1), Map.of()),
                 List.of(subscription),
                 0,

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A pushSender for topics of the OCI dialect, which has no topics of its own. Each endpoint answers as the test says. */
+/** A pushSender for topics of OCI, which has no topics of its own. Each endpoint answers as the test says. */
 final class TestPushSender implements PushSender {
 
     /** The address of subscriptions that get a body of their own. */
@@ -48,8 +48,8 @@ final class TestPushSender implements PushSender {
     }
 
     @Override
-    public Dialect dialect() {
-        return Dialect.OCI;
+    public Provider provider() {
+        return Provider.OCI;
     }
 
     @Override

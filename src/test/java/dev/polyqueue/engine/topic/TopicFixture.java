@@ -5,7 +5,7 @@ import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
@@ -54,7 +54,7 @@ final class TopicFixture {
     }
 
     static TopicKey newKey() {
-        return new TopicKey(Dialect.OCI, ACCOUNT, "topic-test", "t" + NUMBER.incrementAndGet());
+        return new TopicKey(Provider.OCI, ACCOUNT, "topic-test", "t" + NUMBER.incrementAndGet());
     }
 
     Topic create() {

@@ -3,7 +3,7 @@ package dev.polyqueue.engine.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -34,7 +34,7 @@ class TopicsIT {
         assertThat(found.definition()).isEqualTo(TopicFixture.DEFINITION);
         assertThat(topics.create(created.key(), TopicFixture.DEFINITION)).isEmpty();
         assertThat(topics.find(new TopicKey(
-                        Dialect.OCI, "111111111111", "topic-test", created.key().name())))
+                        Provider.OCI, "111111111111", "topic-test", created.key().name())))
                 .isEmpty();
     }
 
@@ -150,21 +150,21 @@ class TopicsIT {
     void topicsAreListedByNameInPages() {
         String account = "listing";
         for (String name : List.of("b%2", "a1", "b_3", "b1", "B1")) {
-            topics.create(new TopicKey(Dialect.SQS, account, "r", name), TopicFixture.DEFINITION);
+            topics.create(new TopicKey(Provider.AWS, account, "r", name), TopicFixture.DEFINITION);
         }
         topics.subscribe(
-                new TopicKey(Dialect.SQS, account, "r", "b1"),
+                new TopicKey(Provider.AWS, account, "r", "b1"),
                 new Subscription.Draft("s", Endpoint.external("x"), "PLAIN", ALWAYS));
 
-        List<Topic> first = topics.list(new TopicListing(Dialect.SQS, account, "r", "b", null, 2));
+        List<Topic> first = topics.list(new TopicListing(Provider.AWS, account, "r", "b", null, 2));
         assertThat(first).extracting(topic -> topic.key().name()).containsExactly("b%2", "b1");
         assertThat(first.get(1).subscriptions()).hasSize(1);
-        assertThat(topics.list(new TopicListing(Dialect.SQS, account, "r", "b", "b1", 2)))
+        assertThat(topics.list(new TopicListing(Provider.AWS, account, "r", "b", "b1", 2)))
                 .extracting(topic -> topic.key().name())
                 .containsExactly("b_3");
-        assertThat(topics.list(new TopicListing(Dialect.SQS, account, "r", "b_", null, 9)))
+        assertThat(topics.list(new TopicListing(Provider.AWS, account, "r", "b_", null, 9)))
                 .hasSize(1);
-        assertThat(topics.list(new TopicListing(Dialect.MNS, account, "r", "", null, 9)))
+        assertThat(topics.list(new TopicListing(Provider.ALIBABA, account, "r", "", null, 9)))
                 .isEmpty();
     }
 }

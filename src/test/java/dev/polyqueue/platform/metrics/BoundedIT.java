@@ -30,7 +30,7 @@ class BoundedIT {
                     .isEqualTo(2);
             assertThat(scrape.sum("polyqueue_sent_messages_total", "queue=\"others\""))
                     .isEqualTo(2);
-            assertThat(scrape.sum("polyqueue_queues", "dialect=\"sqs\"")).isEqualTo(4);
+            assertThat(scrape.sum("polyqueue_queues", "api=\"sqs\"")).isEqualTo(4);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.polyqueue.platform.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.Push.Outcome;
@@ -49,12 +49,12 @@ class PushMetricsTest {
 
     @Test
     void aTopicOfSnsCountsItsMessagesAndTheSubscriptionsThatSkipThem() {
-        Push push = push(1, "a", Dialect.SQS);
+        Push push = push(1, "a", Provider.AWS);
 
         pushes.published(push.topic(), push.publication(), List.of(push.subscription()));
         pushes.published(push.topic(), push.publication(), List.of());
 
-        Labels topic = Labels.of("dialect", "sns", "account", "1", "region", "r", "topic", "a");
+        Labels topic = Labels.of("api", "sns", "account", "1", "region", "r", "topic", "a");
         assertThat(series(pushes, "polyqueue_topic_published_messages")).containsEntry(topic, 2.0);
         assertThat(series(pushes, "polyqueue_topic_skipped_pushes")).containsEntry(topic, 1.0);
     }
@@ -106,16 +106,16 @@ class PushMetricsTest {
         return series;
     }
 
-    private static Labels labels(String dialect, String account, String region, String topic, String outcome) {
-        return Labels.of("dialect", dialect, "account", account, "region", region, "topic", topic, "outcome", outcome);
+    private static Labels labels(String api, String account, String region, String topic, String outcome) {
+        return Labels.of("api", api, "account", account, "region", region, "topic", topic, "outcome", outcome);
     }
 
     /** A push of a topic that exists. */
     private Push push(long id, String name) {
-        return push(id, name, Dialect.MNS);
+        return push(id, name, Provider.ALIBABA);
     }
 
-    private Push push(long id, String name, Dialect dialect) {
+    private Push push(long id, String name, Provider provider) {
         Subscription subscription = new Subscription(
                 id,
                 "s",
@@ -126,7 +126,7 @@ class PushMetricsTest {
                 0);
         Topic topic = new Topic(
                 id,
-                new TopicKey(dialect, "1", "r", name),
+                new TopicKey(provider, "1", "r", name),
                 new TopicDefinition(1_024, Duration.ofDays(1), Map.of()),
                 List.of(subscription),
                 0,

@@ -46,7 +46,7 @@ class QueueMetricsIT {
         eventually(1, "polyqueue_queue_messages", "queue=\"depth\"", "state=\"visible\"");
         eventually(1, "polyqueue_queue_messages", "queue=\"depth\"", "state=\"in_flight\"");
         eventually(1, "polyqueue_queue_messages", "queue=\"depth\"", "state=\"delayed\"");
-        eventually(4, "polyqueue_sent_messages_total", "queue=\"depth\"", "dialect=\"sqs\"");
+        eventually(4, "polyqueue_sent_messages_total", "queue=\"depth\"", "api=\"sqs\"");
         eventually(2, "polyqueue_received_messages_total", "queue=\"depth\"");
         eventually(1, "polyqueue_deleted_messages_total", "queue=\"depth\"");
         assertThat(Scrape.of(server.url()).sum("polyqueue_queue_oldest_message_age_seconds", "queue=\"depth\""))
@@ -148,7 +148,7 @@ class QueueMetricsIT {
 
         String label = "queue=\"" + queue.replaceFirst(".*\\.", "") + "\"";
 
-        eventually(2, "polyqueue_dropped_messages_total", label, "dialect=\"oci\"");
+        eventually(2, "polyqueue_dropped_messages_total", label, "api=\"oci\"");
         eventually(2, "polyqueue_sent_messages_total", label);
         eventually(2, "oci_queue_dropped_messages_count_total", "resourceId=\"" + queue + "\"");
     }
@@ -174,19 +174,19 @@ class QueueMetricsIT {
         Scrape scrape = Scrape.of(server.url());
         String count = "polyqueue_requests_seconds_count";
 
-        eventually(1, count, "action=\"GetQueueUrl\"", "dialect=\"sqs\"", "outcome=\"client_error\"");
-        eventually(1, count, "action=\"unknown\"", "dialect=\"sqs\"", "outcome=\"client_error\"");
-        eventually(1, count, "action=\"unknown\"", "dialect=\"oci\"", "outcome=\"client_error\"");
-        eventually(1, count, "action=\"ListQueues\"", "dialect=\"oci\"", "outcome=\"client_error\"");
-        eventually(1, count, "action=\"unknown\"", "dialect=\"mns\"", "outcome=\"client_error\"");
-        eventually(1, count, "action=\"CreateQueue\"", "dialect=\"mns\"", "outcome=\"success\"");
-        eventually(1, count, "action=\"SendMessage\"", "dialect=\"mns\"", "outcome=\"success\"");
-        eventually(1, count, "action=\"BatchSendMessage\"", "dialect=\"mns\"", "outcome=\"server_error\"");
-        eventually(1, count, "action=\"BatchReceiveMessage\"", "dialect=\"mns\"", "outcome=\"client_error\"");
-        eventually(1, count, "action=\"PeekMessage\"", "dialect=\"mns\"", "outcome=\"success\"");
-        eventually(1, count, "action=\"DeleteMessage\"", "dialect=\"mns\"", "outcome=\"client_error\"");
-        eventually(1, count, "action=\"BatchDeleteMessage\"", "dialect=\"mns\"", "outcome=\"client_error\"");
-        eventually(8, count, "dialect=\"mns\"");
+        eventually(1, count, "action=\"GetQueueUrl\"", "api=\"sqs\"", "outcome=\"client_error\"");
+        eventually(1, count, "action=\"unknown\"", "api=\"sqs\"", "outcome=\"client_error\"");
+        eventually(1, count, "action=\"unknown\"", "api=\"oci\"", "outcome=\"client_error\"");
+        eventually(1, count, "action=\"ListQueues\"", "api=\"oci\"", "outcome=\"client_error\"");
+        eventually(1, count, "action=\"unknown\"", "api=\"mns\"", "outcome=\"client_error\"");
+        eventually(1, count, "action=\"CreateQueue\"", "api=\"mns\"", "outcome=\"success\"");
+        eventually(1, count, "action=\"SendMessage\"", "api=\"mns\"", "outcome=\"success\"");
+        eventually(1, count, "action=\"BatchSendMessage\"", "api=\"mns\"", "outcome=\"server_error\"");
+        eventually(1, count, "action=\"BatchReceiveMessage\"", "api=\"mns\"", "outcome=\"client_error\"");
+        eventually(1, count, "action=\"PeekMessage\"", "api=\"mns\"", "outcome=\"success\"");
+        eventually(1, count, "action=\"DeleteMessage\"", "api=\"mns\"", "outcome=\"client_error\"");
+        eventually(1, count, "action=\"BatchDeleteMessage\"", "api=\"mns\"", "outcome=\"client_error\"");
+        eventually(8, count, "api=\"mns\"");
         assertThat(scrape.values().keySet())
                 .noneMatch(series -> series.toLowerCase(Locale.ROOT).contains("nonsense"));
     }

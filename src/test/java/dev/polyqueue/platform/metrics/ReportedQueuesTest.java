@@ -3,7 +3,7 @@ package dev.polyqueue.platform.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import java.util.List;
@@ -86,6 +86,6 @@ class ReportedQueuesTest {
     }
 
     private static Depth queue(long id, String name, long visible) {
-        return new Depth(id, new QueueKey(Dialect.SQS, "1", "r", name), visible, 0, 0, 0, 0, 0, -1);
+        return new Depth(id, new QueueKey(Provider.AWS, "1", "r", name), visible, 0, 0, 0, 0, 0, -1);
     }
 }

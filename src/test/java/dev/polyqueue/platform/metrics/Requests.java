@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Sends requests in all dialects.
+ * Sends requests in all APIs.
  *
  * @param server the server's URL, without a slash at the end
  */

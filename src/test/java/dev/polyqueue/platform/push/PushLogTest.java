@@ -3,7 +3,7 @@ package dev.polyqueue.platform.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.RetrySchedule;
@@ -105,7 +105,7 @@ class PushLogTest {
                 0);
         Topic topic = new Topic(
                 1,
-                new TopicKey(Dialect.MNS, "1", "r", "t"),
+                new TopicKey(Provider.ALIBABA, "1", "r", "t"),
                 new TopicDefinition(1_024, Duration.ofDays(1), Map.of()),
                 List.of(subscription),
                 0,

@@ -58,7 +58,7 @@ class TracingIT {
                 assertThat(attributes(span.getAttributesList()))
                         .containsEntry("http.request.method", "POST")
                         .containsEntry("messaging.destination.name", "traced")
-                        .containsKeys("http.response.status_code", "url.path", "polyqueue.action", "polyqueue.dialect");
+                        .containsKeys("http.response.status_code", "url.path", "polyqueue.action", "polyqueue.api");
             });
             assertThat(collector.received())
                     .allSatisfy(sent -> assertThat(attributes(sent.getResource().getAttributesList()))
@@ -96,7 +96,7 @@ class TracingIT {
         }
     }
 
-    /** @param action the SQS action, or null for the other dialects */
+    /** @param action the SQS action, or null for the other APIs */
     private static int send(String url, String body, String action) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
                 .header("traceparent", "00-" + TRACE + "-" + PARENT + "-01")

@@ -438,7 +438,7 @@ class RightsIT {
         assertThat(server.bean(QueueService.class).all())
                 .filteredOn(
                         queue -> server.bean(ApiNames.class).queueName(queue).equals(name))
-                .map(queue -> queue.key().dialect() + " " + queue.account())
+                .map(queue -> queue.key().provider().queueApi() + " " + queue.account())
                 .containsExactly("MNS " + Mns.ACCOUNT, "MNS 43", "OCI oc1");
     }
 

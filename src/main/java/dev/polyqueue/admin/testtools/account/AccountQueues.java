@@ -6,7 +6,7 @@ import dev.polyqueue.engine.testtools.TestAccountService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DeclaredQueues;
-import dev.polyqueue.provisioning.DialectSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.Declarations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -7,7 +7,7 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.oci.Tenancies;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -191,7 +191,7 @@ class AccountsController {
                 .toList();
         List<AccountQueue> all = existing.stream()
                 .map(queue -> new AccountQueue(
-                        queue.key().dialect().name(),
+                        queue.key().provider().queueApi().name(),
                         apis.queueName(queue),
                         apis.of(queue).queueUrl(queue, request),
                         apis.of(queue).queueId(queue)))
@@ -202,11 +202,11 @@ class AccountsController {
     private String region(List<Queue> existing) {
         List<String> regions = existing.stream()
                 .map(Queue::key)
-                .filter(key -> key.dialect() == Dialect.SQS)
+                .filter(key -> key.provider() == Provider.AWS)
                 .map(QueueKey::region)
                 .distinct()
                 .toList();
-        return regions.size() == 1 ? regions.get(0) : apis.of(Dialect.SQS).defaultRegion();
+        return regions.size() == 1 ? regions.get(0) : apis.of(Provider.AWS).defaultRegion();
     }
 
     private static String queueFile(@Nullable QueueDeclaration body) {

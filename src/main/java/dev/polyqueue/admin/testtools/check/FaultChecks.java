@@ -176,7 +176,7 @@ class FaultChecks {
     }
 
     private static boolean matches(Fault fault, RequestView request) {
-        return fault.matches(request.dialect(), request.action(), request.queue(), request.topic());
+        return fault.matches(request.calledApi(), request.action(), request.queue(), request.topic());
     }
 
     private static Optional<RequestView> latest(List<RequestView> requests, Predicate<RequestView> condition) {

@@ -149,9 +149,9 @@ class RequestChecks {
         if (!plainName.equals(filter.source().name())) {
             throw new InvalidRequestException("Requests are selected by the plain name, which is " + plainName);
         }
-        if (expected.isNone() && sources.stream().map(EventSource::dialect).noneMatch(filter::hasActionOf)) {
+        if (expected.isNone() && sources.stream().map(EventSource::api).noneMatch(filter::hasActionOf)) {
             String text = "There can be no " + filter.noun() + filter.criteria() + ", because "
-                    + sources.get(0).dialect() + " has no such action.";
+                    + sources.get(0).api() + " has no such action.";
             throw CheckFailedException.conflict("WrongApi", text, accounts);
         }
     }

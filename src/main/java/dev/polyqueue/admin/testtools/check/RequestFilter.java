@@ -8,7 +8,7 @@ import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.dispatch.ApiError;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,11 +110,11 @@ final class RequestFilter {
     }
 
     boolean selectsAction(RequestView request) {
-        return action == null || apis.catalog(request.dialect()).covers(action, request.action());
+        return action == null || apis.catalog(request.calledApi()).covers(action, request.action());
     }
 
     /** Whether the API has the selected action. */
-    boolean hasActionOf(Dialect api) {
+    boolean hasActionOf(Api api) {
         return action == null
                 || action.equals(RequestJournal.UNKNOWN_ACTION)
                 || apis.catalog(api).actions().contains(action);

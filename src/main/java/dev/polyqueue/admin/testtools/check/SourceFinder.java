@@ -150,7 +150,7 @@ final class SourceFinder {
                         : ((InTopic) source).topic().key(),
                 source));
         Collection<EventSource> named = distinct.values();
-        if (name != null && named.stream().map(EventSource::dialect).distinct().count() < named.size()) {
+        if (name != null && named.stream().map(EventSource::provider).distinct().count() < named.size()) {
             throw new InvalidRequestException(
                     "There are " + named.size() + (found.get(0) instanceof InQueue ? " queues" : " topics")
                             + " named " + name + ". Choose one: "

@@ -7,7 +7,7 @@ import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -109,7 +109,7 @@ final class WrongAccountDetector {
         List<String> regions = accounts.stream()
                 .flatMap(account -> queues.ofAccount(account).stream())
                 .map(Queue::key)
-                .filter(key -> key.dialect() == Dialect.SQS)
+                .filter(key -> key.provider() == Provider.AWS)
                 .map(QueueKey::region)
                 .distinct()
                 .sorted()

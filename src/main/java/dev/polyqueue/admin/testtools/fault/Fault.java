@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools.fault;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class Fault {
     private final String id = Long.toString(IDS.incrementAndGet());
     private final FaultRequest request;
     private final Set<String> accounts;
-    private final Map<Dialect, ActionCatalog> apis;
+    private final Map<Api, ActionCatalog> apis;
     private final Effect effect;
     private final Duration delay;
     private final long endsAt;
@@ -72,7 +72,7 @@ public final class Fault {
     Fault(
             FaultRequest request,
             Set<String> accounts,
-            Map<Dialect, ActionCatalog> apis,
+            Map<Api, ActionCatalog> apis,
             Effect effect,
             Duration delay,
             Duration duration,
@@ -106,15 +106,15 @@ public final class Fault {
     }
 
     /** The error that this fault injects into requests to the given API. */
-    RuntimeException error(Dialect dialect) {
-        ActionCatalog api = Objects.requireNonNull(apis.get(dialect));
-        return api.error(Objects.requireNonNullElse(request.errorCode(), api.permanentError()));
+    RuntimeException error(Api api) {
+        ActionCatalog catalog = Objects.requireNonNull(apis.get(api));
+        return catalog.error(Objects.requireNonNullElse(request.errorCode(), catalog.permanentError()));
     }
 
     /** Whether the fault fails only some of the call's batch entries rather than the whole call. */
     boolean isForEntriesOf(ApiCall call) {
         return request.entries() != null
-                && Objects.requireNonNull(apis.get(call.dialect()))
+                && Objects.requireNonNull(apis.get(call.api()))
                         .partialActions()
                         .contains(call.action());
     }
@@ -187,7 +187,7 @@ public final class Fault {
         boolean hit = !effect.isForMessages()
                 && accounts.contains(account)
                 && canHit()
-                && matchesAction(call.dialect(), call.action())
+                && matchesAction(call.api(), call.action())
                 && (request.queue() == null || namesQueue(call))
                 && (request.topic() == null || request.topic().equals(call.topicName()))
                 && hit();
@@ -207,32 +207,32 @@ public final class Fault {
     }
 
     /** Whether the fault matches a journal entry's action and its queue or topic. */
-    public boolean matches(Dialect dialect, String action, @Nullable String queue, @Nullable String topic) {
-        return matchesAction(dialect, action) && matchesTarget(queue, topic);
+    public boolean matches(Api api, String action, @Nullable String queue, @Nullable String topic) {
+        return matchesAction(api, action) && matchesTarget(queue, topic);
     }
 
-    /** Like {@link #matches(Dialect, String, String, String)}, but ignores the action. */
+    /** Like {@link #matches(Api, String, String, String)}, but ignores the action. */
     public boolean matchesTarget(@Nullable String queue, @Nullable String topic) {
         return (request.queue() == null || request.queue().equals(queue))
                 && (request.topic() == null || request.topic().equals(topic));
     }
 
     /** A fault without an action matches only real API actions, and not requests such as a CORS preflight. */
-    private boolean matchesAction(Dialect dialect, @Nullable String action) {
-        ActionCatalog api = apis.get(dialect);
-        if (api == null || action == null) {
+    private boolean matchesAction(Api api, @Nullable String action) {
+        ActionCatalog catalog = apis.get(api);
+        if (catalog == null || action == null) {
             return false;
         }
         if (request.action() != null) {
-            return api.covers(request.action(), action);
+            return catalog.covers(request.action(), action);
         }
-        return FaultRequest.actions(api, effect, request.entries() != null).contains(action);
+        return FaultRequest.actions(catalog, effect, request.entries() != null).contains(action);
     }
 
     /** Whether the fault matches receives from the queue. */
     public boolean matches(Queue queue) {
         return accounts.contains(queue.account())
-                && apis.get(queue.key().dialect()) instanceof QueueAdminAdapter api
+                && apis.get(queue.key().provider().queueApi()) instanceof QueueAdminAdapter api
                 && (request.queue() == null || request.queue().equals(api.queueName(queue)));
     }
 

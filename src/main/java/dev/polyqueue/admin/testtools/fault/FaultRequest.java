@@ -7,7 +7,7 @@ import dev.polyqueue.admin.testtools.Redaction;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
@@ -180,7 +180,7 @@ public record FaultRequest(
     }
 
     /** The APIs that have the action and the error. */
-    private Map<Dialect, ActionCatalog> apis(Effect effect, List<ActionCatalog> all) {
+    private Map<Api, ActionCatalog> apis(Effect effect, List<ActionCatalog> all) {
         List<ActionCatalog> found = all;
         if (action != null) {
             String otherwise = effect.isForMessages()
@@ -196,7 +196,7 @@ public record FaultRequest(
             String what = (action == null ? "There is" : action + " has") + " no error " + code;
             found = KnownNames.apisWith(code, what, ActionCatalog::errors, found);
         }
-        return found.stream().collect(Collectors.toUnmodifiableMap(ActionCatalog::dialect, api -> api));
+        return found.stream().collect(Collectors.toUnmodifiableMap(ActionCatalog::api, api -> api));
     }
 
     /** The actions of an API that a kind of fault can hit. */

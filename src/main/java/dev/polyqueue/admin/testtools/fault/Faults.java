@@ -182,7 +182,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
     }
 
     private boolean isReceive(ApiCall call) {
-        return apis.get().isReceive(call.dialect(), call.action());
+        return apis.get().isReceive(call.api(), call.action());
     }
 
     /** Runs the next step after the fault's delay. */
@@ -198,7 +198,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
             case ERROR ->
                 fault.isForEntriesOf(call)
                         ? withFailedEntries(fault, call, action)
-                        : CompletableFuture.<R>failedFuture(fault.error(call.dialect()));
+                        : CompletableFuture.<R>failedFuture(fault.error(call.api()));
             case DROP_BEFORE -> CompletableFuture.<R>failedFuture(new ConnectionDroppedException());
             case DROP_AFTER_COMMIT -> withoutResponse(fault, call, action.get());
             default -> action.get();
@@ -207,7 +207,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
 
     private static <R> CompletableFuture<? extends R> withFailedEntries(
             Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
-        call.entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.dialect()));
+        call.entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.api()));
         return action.get().whenComplete((result, failure) -> {
             if (call.entries().count() == null) { // the whole batch failed for another reason
                 undoHit(fault, call);

@@ -1,7 +1,8 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
@@ -12,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 public sealed interface EventSource {
 
     /** The provider that the queue or topic belongs to. */
-    Dialect dialect();
+    Provider provider();
 
     /** The API that users know it by: SNS for an AWS topic. */
-    default Dialect api() {
-        return dialect();
+    default Api api() {
+        return provider().queueApi();
     }
 
     String account();
@@ -54,8 +55,8 @@ public sealed interface EventSource {
         }
 
         @Override
-        public Dialect dialect() {
-            return queue.key().dialect();
+        public Provider provider() {
+            return queue.key().provider();
         }
 
         @Override
@@ -108,13 +109,13 @@ public sealed interface EventSource {
     record InTopic(Topic topic, List<Subscription> subscriptions) implements EventSource {
 
         @Override
-        public Dialect dialect() {
-            return topic.key().dialect();
+        public Provider provider() {
+            return topic.key().provider();
         }
 
         @Override
-        public Dialect api() {
-            return dialect().topicApi();
+        public Api api() {
+            return provider().topicApi();
         }
 
         @Override

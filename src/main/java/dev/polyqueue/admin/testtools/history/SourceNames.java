@@ -7,7 +7,8 @@ import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.PushSender;
@@ -34,11 +35,11 @@ public final class SourceNames {
     private static final int MAX_REASONS = 10;
 
     private final ApiNames apis;
-    private final Map<Dialect, PushSender> senders;
+    private final Map<Provider, PushSender> senders;
 
     SourceNames(ApiNames apis, List<PushSender> senders) {
         this.apis = apis;
-        this.senders = senders.stream().collect(Collectors.toMap(PushSender::dialect, sender -> sender));
+        this.senders = senders.stream().collect(Collectors.toMap(PushSender::provider, sender -> sender));
     }
 
     /** The name of the queue or the topic. */
@@ -69,7 +70,7 @@ public final class SourceNames {
      * the compartment.
      */
     public List<String> qualifiers(EventSource source) {
-        String compartment = source instanceof InQueue in && source.dialect() == Dialect.OCI
+        String compartment = source instanceof InQueue in && source.provider() == Provider.OCI
                 ? apis.of(in.queue()).attributes(in.queue()).get("compartmentId")
                 : null;
         return compartment == null
@@ -86,7 +87,7 @@ public final class SourceNames {
         if (text.startsWith(name + "@")) {
             return qualifiers(source).stream().anyMatch(text.substring(name.length() + 1)::equalsIgnoreCase);
         }
-        return source instanceof InQueue in && source.dialect() == Dialect.OCI && isOcidOf(uniqueName(in), text);
+        return source instanceof InQueue in && source.provider() == Provider.OCI && isOcidOf(uniqueName(in), text);
     }
 
     private static boolean isOcidOf(String lastPart, String text) {
@@ -136,7 +137,7 @@ public final class SourceNames {
      * instead.
      */
     String name(InTopic source, Subscription subscription) {
-        if (source.api() != Dialect.SNS) {
+        if (source.api() != Api.SNS) {
             return subscription.name();
         }
         String queue = subscription.endpoint().queue();
@@ -181,7 +182,7 @@ public final class SourceNames {
     }
 
     private String whySkipped(InTopic source, Subscription subscription, Publication.Draft draft) {
-        return Objects.requireNonNull(senders.get(source.dialect()))
+        return Objects.requireNonNull(senders.get(source.provider()))
                 .whySkipped(source.topic(), subscription, draft)
                 .orElse("it does not select the message");
     }
@@ -207,6 +208,6 @@ public final class SourceNames {
     @Nullable
     public String messageId(MessageEvent event) {
         long id = event.message().id();
-        return id == 0 ? null : apis.of(event.source().dialect()).messageId(id);
+        return id == 0 ? null : apis.of(event.source().provider()).messageId(id);
     }
 }

@@ -69,7 +69,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
 
     @Override
     public void pending(ApiCall call) {
-        if (apis.get().isReceive(call.dialect(), call.action())) {
+        if (apis.get().isReceive(call.api(), call.action())) {
             String account = accountOf(call);
             Poll poll = new Poll(account, ownerOf(call, account), call.knownQueueName());
             synchronized (this) {
@@ -93,7 +93,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         String fault = call.fault() != null || hitBy.isEmpty()
                 ? call.fault()
                 : hitBy.get(0).id();
-        boolean isReceive = apis.get().isReceive(call.dialect(), call.action());
+        boolean isReceive = apis.get().isReceive(call.api(), call.action());
         CallEntries entries = call.entries();
         Integer count = entries.count();
         // MNS reports an empty receive as an error.
@@ -114,7 +114,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                     number,
                     time,
                     account,
-                    call.dialect().name(),
+                    call.api().name(),
                     Objects.requireNonNullElse(call.action(), UNKNOWN_ACTION),
                     queue,
                     topic,
@@ -147,7 +147,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         try {
             return call.account();
         } catch (RuntimeException refused) { // the request failed because its account is invalid
-            return apis.get().of(call.dialect().owner()).defaultAccount();
+            return apis.get().of(call.api().provider()).defaultAccount();
         }
     }
 
@@ -270,7 +270,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         return after(after, accounts).stream()
                 .anyMatch(request -> request.outcome() == Outcome.FAILED
                         && request.fault() == null
-                        && apis.get().isReceive(request.dialect(), request.action()));
+                        && apis.get().isReceive(request.calledApi(), request.action()));
     }
 
     /** The queue name of each receive that is waiting in one of the accounts. */

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools.journal;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.polyqueue.admin.testtools.FailureTexts;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +66,8 @@ public record RequestView(
         }
     }
 
-    public Dialect dialect() {
-        return Dialect.valueOf(api);
+    public Api calledApi() {
+        return Api.valueOf(api);
     }
 
     /** Returns a copy that stands for several requests, of which this one is the latest. */

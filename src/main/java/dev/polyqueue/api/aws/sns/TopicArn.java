@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sns;
 
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public record TopicArn(String region, String account, String name) {
 
     /** The engine's key. Topics are stored under the same provider as the SQS queues that they feed. */
     public TopicKey key() {
-        return new TopicKey(Dialect.SNS.owner(), account, region, name);
+        return new TopicKey(Provider.AWS, account, region, name);
     }
 
     public Arn toArn() {

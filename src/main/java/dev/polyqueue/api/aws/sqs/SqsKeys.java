@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs;
 
 import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.sns.action.SnsActions;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyFormat;
 import dev.polyqueue.security.keys.KeySetting;
@@ -34,8 +34,8 @@ public final class SqsKeys implements KeyFormat<SigningSecret> {
     }
 
     @Override
-    public Dialect dialect() {
-        return Dialect.SQS;
+    public Provider provider() {
+        return Provider.AWS;
     }
 
     @Override

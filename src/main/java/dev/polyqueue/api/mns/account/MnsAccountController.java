@@ -2,7 +2,7 @@ package dev.polyqueue.api.mns.account;
 
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.mns.MnsCaller;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.springframework.http.HttpStatus;
@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /** The operations on the caller's account (contract section 5). */
-@ApiController(Dialect.MNS)
+@ApiController(Api.MNS)
 @Tag(name = "Account", description = "The caller's account settings, which have no effect")
 class MnsAccountController {
 

@@ -27,7 +27,7 @@ import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
@@ -74,7 +74,7 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
             MnsTopicService topics,
             MnsSubscriptionService subscriptions,
             RequestReader requests) {
-        super(new Account(Dialect.MNS, settings.account(), settings.region()), MnsException.class);
+        super(new Account(Provider.ALIBABA, settings.account(), settings.region()), MnsException.class);
         this.queues = queues;
         this.topics = topics;
         this.subscriptions = subscriptions;
@@ -93,7 +93,7 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
         checkOwner(owner);
         return translateErrors(() -> {
             String name = Names.checkQueue(String.valueOf(attributes.get(NAME)));
-            QueueKey key = new QueueKey(Dialect.MNS, owner.id(), owner.region(), name);
+            QueueKey key = new QueueKey(Provider.ALIBABA, owner.id(), owner.region(), name);
             DescribedQueue queue = DescribedQueue.read(attributes);
             queues.create(
                     key,
@@ -123,7 +123,7 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
         checkOwner(owner);
         return translateErrors(() -> {
             String name = Names.checkTopic(String.valueOf(attributes.get(NAME)));
-            TopicKey key = new TopicKey(Dialect.MNS, owner.id(), owner.region(), name);
+            TopicKey key = new TopicKey(Provider.ALIBABA, owner.id(), owner.region(), name);
             topics.create(key, read(attributes, TopicAttributes.class));
             return key;
         });

@@ -5,7 +5,7 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.queue.MnsQueueService;
 import dev.polyqueue.api.mns.queue.QueueType;
 import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
@@ -60,7 +60,7 @@ class QueueManagementService {
         Stream<Queue> all = PageRequest.all(
                 caller,
                 (after, limit) -> queues.list(
-                        new QueueListing(Dialect.MNS, account.id(), account.region(), prefix, after, limit)),
+                        new QueueListing(Provider.ALIBABA, account.id(), account.region(), prefix, after, limit)),
                 queue -> queue.key().name());
         Page<Queue> page = wanted.select(all.filter(queue -> type == null || QueueType.of(queue) == type)
                 .filter(queue ->

@@ -3,14 +3,14 @@ package dev.polyqueue.api.mns.management;
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.web.bind.annotation.RequestMapping;
 
 /** The actions on topics (contract section 4). */
-@ApiController(Dialect.MNS)
+@ApiController(Api.MNS)
 @Actions
 @Tag(name = "Topics", description = "Create, find, configure and delete topics")
 class TopicManagementController {

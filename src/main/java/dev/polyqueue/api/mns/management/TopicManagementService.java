@@ -6,7 +6,7 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.topic.MnsTopicService;
 import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicListing;
@@ -69,7 +69,7 @@ class TopicManagementService {
         return PageRequest.all(
                 caller,
                 (after, limit) -> topics.list(
-                        new TopicListing(Dialect.MNS, account.id(), account.region(), prefix, after, limit)),
+                        new TopicListing(Provider.ALIBABA, account.id(), account.region(), prefix, after, limit)),
                 topic -> topic.key().name());
     }
 

@@ -5,7 +5,7 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.deadletter.DeadLetterFormat;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.HashMap;
@@ -23,8 +23,8 @@ class MnsDeadLetterFormat implements DeadLetterFormat {
     private static final String ORIGIN_MESSAGE_ID = "DLQOriginMessageId";
 
     @Override
-    public Dialect dialect() {
-        return Dialect.MNS;
+    public Provider provider() {
+        return Provider.ALIBABA;
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.xml.RootElement;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Queue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /** The operations on the messages of a queue (contract section 3). */
-@ApiController(Dialect.MNS)
+@ApiController(Api.MNS)
 @RequestMapping("/queues/{queueName}/messages")
 @Tag(name = "Messages", description = "Send, peek at, receive and delete messages")
 class MnsMessageController {

@@ -10,7 +10,7 @@ import dev.polyqueue.api.mns.queue.QueueAttributes;
 import dev.polyqueue.api.mns.queue.QueueType;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
@@ -21,7 +21,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
-import dev.polyqueue.provisioning.DialectSection.Declared;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
 import java.util.LinkedHashMap;
@@ -84,7 +84,7 @@ record DeclaredQueue(
         if (name == null || account == null || problems.count() > before) {
             return null;
         }
-        QueueKey key = new QueueKey(Dialect.MNS, account, region, name);
+        QueueKey key = new QueueKey(Provider.ALIBABA, account, region, name);
         DeclaredQueue queue =
                 new DeclaredQueue(section.location(), section.location(DlqPolicy.NAME), key, type, policy, byKey);
         queue.checkPolicy(target -> true, problems);

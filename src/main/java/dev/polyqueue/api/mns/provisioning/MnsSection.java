@@ -9,7 +9,7 @@ import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
 import dev.polyqueue.api.mns.topic.TopicAttributes;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -22,7 +22,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
-import dev.polyqueue.provisioning.DialectSection;
+import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
 import jakarta.validation.Validation;
@@ -42,7 +42,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The section {@code mns} of a file: queues, and topics with their subscriptions, in the terms of the API. */
-public final class MnsSection implements DialectSection {
+public final class MnsSection implements ApiSection {
 
     private static final String KEY = "mns";
     private static final String QUEUES = "queues";
@@ -196,7 +196,7 @@ public final class MnsSection implements DialectSection {
             String name = reader.name(Names::checkTopic);
             String account = reader.account(settings, accounts);
             TopicKey key = new TopicKey(
-                    Dialect.MNS, account == null ? "" : account, reader.region(settings), name == null ? "" : name);
+                    Provider.ALIBABA, account == null ? "" : account, reader.region(settings), name == null ? "" : name);
             List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
             return problems.count() > before || name == null || account == null
                     ? null

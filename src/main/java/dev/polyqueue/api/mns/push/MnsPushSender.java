@@ -4,7 +4,7 @@ import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.message.MessageContent;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.AttemptResult;
 import dev.polyqueue.engine.topic.Publication;
@@ -58,8 +58,8 @@ class MnsPushSender implements PushSender {
     }
 
     @Override
-    public Dialect dialect() {
-        return Dialect.MNS;
+    public Provider provider() {
+        return Provider.ALIBABA;
     }
 
     /** Refuses a message without a group for a FIFO queue (management contract section 7). */

@@ -1,14 +1,14 @@
 package dev.polyqueue.api.mns.push;
 
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.push.SigningCertificate;
 import dev.polyqueue.platform.push.SigningKeyService;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.springframework.web.bind.annotation.GetMapping;
 
 /** Serves the signing certificate. The route is public, because push receivers have no access key. */
-@ApiController(Dialect.MNS)
+@ApiController(Api.MNS)
 @Tag(name = "Subscriptions")
 class SigningCertificateController {
 

@@ -4,7 +4,7 @@ import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /** The operations on queues (contract sections 2.2 to 2.5). */
-@ApiController(Dialect.MNS)
+@ApiController(Api.MNS)
 @RequestMapping("/queues")
 @Tag(name = "Queues", description = "Create, find, configure and delete queues")
 class MnsQueueController {

@@ -7,7 +7,7 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
@@ -133,7 +133,7 @@ public class MnsQueueService {
                         listing.after(),
                         listing.lookupLimit(),
                         (after, limit) -> queues.list(new QueueListing(
-                                Dialect.MNS, account.id(), account.region(), listing.prefix(), after, limit)),
+                                Provider.ALIBABA, account.id(), account.region(), listing.prefix(), after, limit)),
                         MnsQueueService::name);
         List<CompletableFuture<? extends ListedQueue>> entries = new ArrayList<>();
         for (Queue queue : listing.page(found)) {

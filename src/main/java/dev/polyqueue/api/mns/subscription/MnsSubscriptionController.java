@@ -4,7 +4,7 @@ import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /** The operations on the subscriptions of a topic (contract section 4.2). */
-@ApiController(Dialect.MNS)
+@ApiController(Api.MNS)
 @RequestMapping("/topics/{topicName}/subscriptions")
 @Tag(name = "Subscriptions", description = "Define who gets the published messages")
 class MnsSubscriptionController {

@@ -4,7 +4,7 @@ import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /** The operations on topics (contract sections 4.1 and 4.3). */
-@ApiController(Dialect.MNS)
+@ApiController(Api.MNS)
 @RequestMapping("/topics")
 @Tag(name = "Topics", description = "Create, find, configure and delete topics, and publish to them")
 class MnsTopicController {

@@ -9,7 +9,7 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.message.MessageContent;
 import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Publisher;
 import dev.polyqueue.engine.topic.Topic;
@@ -89,7 +89,7 @@ public class MnsTopicService {
                         listing.after(),
                         listing.lookupLimit(),
                         (after, limit) -> topics.list(new TopicListing(
-                                Dialect.MNS, account.id(), account.region(), listing.prefix(), after, limit)),
+                                Provider.ALIBABA, account.id(), account.region(), listing.prefix(), after, limit)),
                         MnsTopicService::name);
         List<Topic> page = listing.page(found);
         return topics.messageCounts(listing.withMeta() ? page : List.of()).thenApply(counts -> {

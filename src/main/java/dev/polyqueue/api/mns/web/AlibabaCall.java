@@ -6,7 +6,8 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.security.keys.Key;
@@ -29,7 +30,7 @@ public abstract class AlibabaCall extends ApiCall {
     private @Nullable MnsCaller caller;
 
     protected AlibabaCall(ApiRequest request, MnsSettings settings) {
-        super(Dialect.MNS, request);
+        super(Api.MNS, request);
         this.settings = settings;
     }
 
@@ -80,12 +81,12 @@ public abstract class AlibabaCall extends ApiCall {
         Matcher host = CLOUD_HOST.matcher(address());
         if (!host.matches()) {
             String named = key == null ? accountInAccessKey() : own;
-            return new Account(Dialect.MNS, named == null ? settings.account() : named, settings.region());
+            return new Account(Provider.ALIBABA, named == null ? settings.account() : named, settings.region());
         }
         if (own != null && !own.equals(host.group(1))) {
             throw MnsErrors.accessDenied("use the account " + host.group(1));
         }
-        return new Account(Dialect.MNS, host.group(1), host.group(2));
+        return new Account(Provider.ALIBABA, host.group(1), host.group(2));
     }
 
     private @Nullable String accountInAccessKey() {

@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.web;
 import dev.polyqueue.api.dispatch.ApiArgumentResolver;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.bind.support.WebDataBinderFactory;
@@ -16,7 +16,7 @@ abstract class MnsArgumentResolver implements ApiArgumentResolver {
     @Override
     public final boolean supportsParameter(MethodParameter parameter) {
         ApiController controller = parameter.getContainingClass().getAnnotation(ApiController.class);
-        return controller != null && controller.value() == Dialect.MNS && supports(parameter);
+        return controller != null && controller.value() == Api.MNS && supports(parameter);
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiHandlerMapping;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.RootElement;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.springframework.web.servlet.mvc.condition.RequestCondition;
 class MnsHandlerMapping extends ApiHandlerMapping {
 
     MnsHandlerMapping() {
-        super(Dialect.MNS);
+        super(Api.MNS);
     }
 
     @Override

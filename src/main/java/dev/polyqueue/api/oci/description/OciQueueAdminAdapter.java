@@ -28,7 +28,7 @@ import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -85,7 +85,7 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
             FilterLanguage filters,
             OciHandlerMapping mapping,
             Validator validator) {
-        super(new Account(Dialect.OCI, Tenancies.DEFAULT_ACCOUNT, settings.region()), OciException.class);
+        super(new Account(Provider.OCI, Tenancies.DEFAULT_ACCOUNT, settings.region()), OciException.class);
         this.queues = queues;
         this.consumerGroups = consumerGroups;
         this.filters = filters;

@@ -4,7 +4,7 @@ import dev.polyqueue.api.oci.filter.grammar.FilterLexer;
 import dev.polyqueue.api.oci.filter.grammar.FilterParser;
 import dev.polyqueue.api.oci.filter.grammar.FilterParser.ExpressionContext;
 import dev.polyqueue.engine.message.AttributeFilter;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import java.util.List;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonTokenStream;
@@ -21,8 +21,8 @@ public final class FilterLanguage implements AttributeFilter.Language {
     public static final int MAX_LENGTH = 256;
 
     @Override
-    public Dialect dialect() {
-        return Dialect.OCI;
+    public Provider provider() {
+        return Provider.OCI;
     }
 
     /**

@@ -5,7 +5,7 @@ import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.validation.ChannelId;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /** The operations on messages. They return futures, so that no request holds a thread while it waits. */
-@ApiController(Dialect.OCI)
+@ApiController(Api.OCI)
 @RequestMapping(OciHttp.VERSION + "/queues/{queueId}")
 @Tag(name = "Messages")
 class OciMessageController {

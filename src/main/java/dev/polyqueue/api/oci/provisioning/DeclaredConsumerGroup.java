@@ -3,7 +3,7 @@ package dev.polyqueue.api.oci.provisioning;
 import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.provisioning.DialectSection.Declared;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

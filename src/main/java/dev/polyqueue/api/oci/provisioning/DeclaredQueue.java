@@ -4,7 +4,7 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.queue.CreateQueueDetails;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.provisioning.DialectSection.Declared;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

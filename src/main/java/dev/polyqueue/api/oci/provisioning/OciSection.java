@@ -11,7 +11,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
-import dev.polyqueue.provisioning.DialectSection;
+import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.Report;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The section {@code oci} of a file: queues with their consumer groups, in the terms of the API. */
-public final class OciSection implements DialectSection {
+public final class OciSection implements ApiSection {
 
     private static final String KEY = "oci";
     private static final String QUEUES = "queues";

@@ -15,7 +15,7 @@ import dev.polyqueue.api.oci.resource.SortOrder;
 import dev.polyqueue.api.oci.validation.DisplayName;
 import dev.polyqueue.api.oci.validation.Identifier;
 import dev.polyqueue.api.oci.workrequest.RetryToken;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import org.hibernate.validator.constraints.CodePointLength;
@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /** The operations on queues. */
-@ApiController(Dialect.OCI)
+@ApiController(Api.OCI)
 @RequestMapping(OciHttp.VERSION + "/queues")
 @Tag(name = "Queues")
 class OciQueueController {

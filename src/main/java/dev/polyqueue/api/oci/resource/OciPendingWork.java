@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci.resource;
 
 import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
@@ -27,7 +27,7 @@ class OciPendingWork implements PendingWork {
     public void finish(String account) {
         long now = clocks.now(account);
         for (Queue queue : queues.ofAccount(account)) {
-            if (queue.key().dialect() == Dialect.OCI && isBusy(queue, now)) {
+            if (queue.key().provider() == Provider.OCI && isBusy(queue, now)) {
                 queues.revise(queue.key(), current -> Optional.of(finished(current)));
             }
         }

@@ -5,7 +5,7 @@ import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
@@ -220,7 +220,7 @@ public class OciQueueDirectory {
     }
 
     private List<Queue> list(String account, String prefix, @Nullable String after) {
-        return queues.list(new QueueListing(Dialect.OCI, account, region, prefix, after, PAGE_SIZE));
+        return queues.list(new QueueListing(Provider.OCI, account, region, prefix, after, PAGE_SIZE));
     }
 
     private long now(OciQueue queue) {

@@ -12,7 +12,7 @@ import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.platform.http.CallerAddress;
@@ -49,7 +49,7 @@ final class OciCall extends ApiCall implements OciCaller {
     private @Nullable OciException routingError;
 
     OciCall(ApiRequest request, OciPath path, OciSettings settings, OciQueueDirectory directory) {
-        super(Dialect.OCI, request);
+        super(Api.OCI, request);
         this.path = path;
         this.settings = settings;
         this.directory = directory;

@@ -2,7 +2,7 @@ package dev.polyqueue.api.oci.web;
 
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiHandlerMapping;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 public final class OciHandlerMapping extends ApiHandlerMapping {
 
     OciHandlerMapping() {
-        super(Dialect.OCI);
+        super(Api.OCI);
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.oci.OciJson;
 import dev.polyqueue.api.oci.validation.Violations;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ class OciRequestBodyResolver implements ApiArgumentResolver {
     public boolean supportsParameter(MethodParameter parameter) {
         ApiController controller = parameter.getContainingClass().getAnnotation(ApiController.class);
         return controller != null
-                && controller.value() == Dialect.OCI
+                && controller.value() == Api.OCI
                 && parameter.hasParameterAnnotation(RequestBody.class);
     }
 

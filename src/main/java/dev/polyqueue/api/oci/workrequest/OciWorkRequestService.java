@@ -6,7 +6,7 @@ import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.workrequest.WorkRequest;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
@@ -71,12 +71,12 @@ public class OciWorkRequestService {
     /** Removes the work requests of all deletions in an account. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void forgetDeletions(String account) {
-        store.remove(Dialect.OCI, account, DELETIONS);
+        store.remove(Provider.OCI, account, DELETIONS);
     }
 
     /** The deletions accepted within the given period, finished or not, newest first. */
     public List<Deletion> deletions(String account, Duration within, int limit) {
-        return store.latest(Dialect.OCI, account, DELETIONS, clocks.now(account) - within.toMillis(), limit).stream()
+        return store.latest(Provider.OCI, account, DELETIONS, clocks.now(account) - within.toMillis(), limit).stream()
                 .flatMap(request -> Stream.ofNullable(request.attributes().get(LAST_STATE))
                         .map(lastState -> new Deletion(resourceId(request), lastState)))
                 .toList();
@@ -129,7 +129,7 @@ public class OciWorkRequestService {
     /** Invalidates the retry token of a work request, because the resource that it created is being removed. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void invalidateRetryToken(String workRequestId) {
-        store.invalidateToken(Dialect.OCI, workRequestId);
+        store.invalidateToken(Provider.OCI, workRequestId);
     }
 
     WorkRequestProgress get(String account, String workRequestId) {
@@ -145,7 +145,7 @@ public class OciWorkRequestService {
             @Nullable String page) {
         Position after = position(PageToken.read(page, LIST));
         List<WorkRequest> found = workRequestId == null
-                ? store.list(new WorkRequestListing(Dialect.OCI, account, compartmentId, after, limit + 1))
+                ? store.list(new WorkRequestListing(Provider.OCI, account, compartmentId, after, limit + 1))
                 : find(account, workRequestId).stream()
                         .filter(request -> compartmentId == null || compartmentId.equals(request.owner()))
                         .toList();
@@ -198,15 +198,15 @@ public class OciWorkRequestService {
     private Optional<WorkRequest> find(String account, String id) {
         return Ocid.parse(Ocid.WORK_REQUEST, id) == null
                 ? Optional.empty()
-                : store.find(Dialect.OCI, id).filter(found -> found.account().equals(account));
+                : store.find(Provider.OCI, id).filter(found -> found.account().equals(account));
     }
 
     /** Finds the work request that was created with a retry token, if the token is still valid. */
     private Optional<WorkRequest> findByToken(String account, Retry retry) {
-        Optional<WorkRequest> found = store.findByToken(Dialect.OCI, retry.scope(), retry.token());
+        Optional<WorkRequest> found = store.findByToken(Provider.OCI, retry.scope(), retry.token());
         long oldestValid = clocks.now(account) - WorkRequest.TOKEN_RETENTION.toMillis();
         if (found.isPresent() && found.get().acceptedAt() < oldestValid) {
-            store.removeToken(Dialect.OCI, found.get().id());
+            store.removeToken(Provider.OCI, found.get().id());
             return Optional.empty();
         }
         return found;
@@ -216,7 +216,7 @@ public class OciWorkRequestService {
     private boolean add(Work work, String compartment, Map<String, String> attributes, @Nullable Retry retry) {
         return store.add(new WorkRequest(
                 work.id(),
-                Dialect.OCI,
+                Provider.OCI,
                 work.account(),
                 work.operation().name(),
                 compartment,

@@ -5,7 +5,7 @@ import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.validation.Identifier;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /** The operations on work requests. */
-@ApiController(Dialect.OCI)
+@ApiController(Api.OCI)
 @RequestMapping(OciHttp.VERSION + "/workRequests")
 @Tag(name = "Work requests")
 class WorkRequestController {

@@ -116,7 +116,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
                 : queue.consumerGroup(consumerGroup.deadLettersOf()).orElse(null);
         if (source != null && queue.maxReceiveCount(source) > 0) {
             claimAfter(deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source)), claim);
-        } else if (queue.key().dialect().deadLettersOnTimeout()) {
+        } else if (queue.key().provider().deadLettersOnTimeout()) {
             claimAfter(dueDeadLetters.moveSomeTo(queue), claim);
         } else {
             submitClaim(new ClaimJob(claim, observer), MEMORY_ATTEMPTS);

@@ -83,7 +83,7 @@ class DueDeadLetters {
 
     /** Moves the dead letters that are due to leave a queue or to arrive in it; completes with their number. */
     CompletableFuture<Integer> moveFromAndTo(Queue queue) {
-        return queue.key().dialect().deadLettersOnTimeout() ? move(route -> route.touches(queue.key()), true) : NONE;
+        return queue.key().provider().deadLettersOnTimeout() ? move(route -> route.touches(queue.key()), true) : NONE;
     }
 
     /** Moves enough due dead letters into a queue for one receive; completes with their number. */

@@ -229,7 +229,7 @@ class MessageBatchService {
      * Moves the due dead letters of an MNS queue. Returns null for other queues, and if there is no dead-letter queue.
      */
     private @Nullable MovedDeadLetters moveDueDeadLetters(ClaimRequest request, Times times) {
-        DeadLetterTarget target = request.queue().key().dialect().deadLettersOnTimeout()
+        DeadLetterTarget target = request.queue().key().provider().deadLettersOnTimeout()
                 ? request.deadLetters().get()
                 : null;
         return target == null

@@ -2,17 +2,17 @@ package dev.polyqueue.engine.message.deadletter;
 
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 
 /**
  * Converts a message on its way to a dead-letter queue and back. Each provider with
- * {@link Dialect#deadLettersOnTimeout} needs an implementation. The two queues may be of different kinds, and no
+ * {@link Provider#deadLettersOnTimeout} needs an implementation. The two queues may be of different kinds, and no
  * message may be refused.
  */
 public interface DeadLetterFormat {
 
-    Dialect dialect();
+    Provider provider();
 
     NewMessage deadLetter(Message message, Queue source, Queue target);
 

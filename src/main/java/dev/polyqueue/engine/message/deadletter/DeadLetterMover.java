@@ -18,7 +18,7 @@ import dev.polyqueue.engine.message.fifo.NewFifoDelivery;
 import dev.polyqueue.engine.message.standard.DeliveryKey;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Moves the dead letters of providers with {@link Dialect#deadLettersOnTimeout}, in the caller's transaction. */
+/** Moves the dead letters of providers with {@link Provider#deadLettersOnTimeout}, in the caller's transaction. */
 @Component
 public class DeadLetterMover {
 
@@ -46,7 +46,7 @@ public class DeadLetterMover {
     private final MessageGroupRepository messageGroups;
     private final UniqueIds ids;
     private final MemoryBudget memory;
-    private final Map<Dialect, DeadLetterFormat> formats;
+    private final Map<Provider, DeadLetterFormat> formats;
 
     DeadLetterMover(
             DeadLetterRepository repository,
@@ -62,7 +62,7 @@ public class DeadLetterMover {
         this.messageGroups = messageGroups;
         this.ids = ids;
         this.memory = memory;
-        this.formats = formats.stream().collect(Collectors.toMap(DeadLetterFormat::dialect, format -> format));
+        this.formats = formats.stream().collect(Collectors.toMap(DeadLetterFormat::provider, format -> format));
     }
 
     /** The routes on which a dead letter is due. Changes nothing. */
@@ -203,6 +203,6 @@ public class DeadLetterMover {
     }
 
     private DeadLetterFormat format(Queue queue) {
-        return Objects.requireNonNull(formats.get(queue.key().dialect()));
+        return Objects.requireNonNull(formats.get(queue.key().provider()));
     }
 }

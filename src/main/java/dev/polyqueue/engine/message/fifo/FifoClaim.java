@@ -130,7 +130,7 @@ final class FifoClaim {
     }
 
     private boolean onePerMessageGroup() {
-        return request.queue().key().dialect().receivesOnePerMessageGroup();
+        return request.queue().key().provider().receivesOnePerMessageGroup();
     }
 
     private boolean isExpired(Head head) {

@@ -35,11 +35,11 @@ class MessageMaintenanceRepository {
      */
     private static final String CONSUMER_GROUPS = MessageSql.expand("""
             SELECT queue.id AS queue_id, consumer_group.consumer_group_id, queue.account, queue.retention_ms,
-                   queue.dialect = 'MNS' AS mns,
+                   queue.provider = 'ALIBABA' AS mns,
                    coalesce((SELECT queue.max_receive_count FROM queue AS target
-                             WHERE queue.dialect = 'MNS'
-                               AND (target.dialect, target.account, target.region, target.name)
-                                 = (queue.dialect, queue.account, queue.region, queue.dead_letter_queue)),
+                             WHERE queue.provider = 'ALIBABA'
+                               AND (target.provider, target.account, target.region, target.name)
+                                 = (queue.provider, queue.account, queue.region, queue.dead_letter_queue)),
                             ${never}) AS dead_letter_after
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id WHERE queue.kind = :kind
             """, Map.of("never", Integer.MAX_VALUE));

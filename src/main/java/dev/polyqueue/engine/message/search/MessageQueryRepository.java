@@ -285,7 +285,7 @@ class MessageQueryRepository {
      */
     List<FoundMessage> peek(Queue queue, int consumerGroupId, long now, long sentAfter, int limit) {
         StatementSpec peek = queue.isFifo()
-                ? jdbc.sql(PEEK_FIFO).param("perGroup", queue.key().dialect().receivesOnePerMessageGroup() ? 1 : limit)
+                ? jdbc.sql(PEEK_FIFO).param("perGroup", queue.key().provider().receivesOnePerMessageGroup() ? 1 : limit)
                 : jdbc.sql(PEEK);
         return peek.param("queueId", queue.id())
                 .param("maxMessageBytes", maxMessageBytes)

@@ -9,7 +9,7 @@ import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
@@ -30,7 +30,7 @@ import org.springframework.transaction.annotation.Transactional;
 class QueueDepthRepository implements QueueDepths {
 
     private static final String CONSUMER_GROUPS = """
-            SELECT queue.id AS queue_id, queue.dialect, queue.account, queue.region, queue.name,
+            SELECT queue.id AS queue_id, queue.provider, queue.account, queue.region, queue.name,
                    queue.kind = 'FIFO' AS fifo, consumer_group.consumer_group_id,
                    consumer_group.dead_letters_of IS NOT NULL AS dead_letters
             FROM queue JOIN consumer_group ON consumer_group.queue_id = queue.id
@@ -97,7 +97,7 @@ class QueueDepthRepository implements QueueDepths {
 
         static Counted read(ResultSet row, int number) throws SQLException {
             QueueKey key = new QueueKey(
-                    Dialect.valueOf(row.getString("dialect")),
+                    Provider.valueOf(row.getString("provider")),
                     row.getString("account"),
                     row.getString("region"),
                     row.getString("name"));
@@ -137,7 +137,7 @@ class QueueDepthRepository implements QueueDepths {
                 .param("consumerGroupId", ints(rows, Counted::consumerGroupId))
                 .param("deadLetters", booleans(rows, Counted::deadLetters))
                 .param("fifo", booleans(rows, Counted::fifo))
-                .param("fair", booleans(rows, each -> each.key().dialect() == Dialect.SQS))
+                .param("fair", booleans(rows, each -> each.key().provider() == Provider.AWS))
                 .param(
                         "ownClock",
                         booleans(

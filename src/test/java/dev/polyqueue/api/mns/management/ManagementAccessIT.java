@@ -194,7 +194,7 @@ class ManagementAccessIT {
 
         Timer denied = server.bean(MeterRegistry.class)
                 .get("polyqueue.requests")
-                .tags("dialect", "mns", "action", "ListTopic", "outcome", "denied")
+                .tags("api", "mns", "action", "ListTopic", "outcome", "denied")
                 .timer();
         assertThat(denied.count()).isEqualTo(2);
     }

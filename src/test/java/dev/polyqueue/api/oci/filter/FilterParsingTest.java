@@ -13,7 +13,7 @@ import dev.polyqueue.api.oci.filter.Condition.Suffix;
 import dev.polyqueue.api.oci.filter.Condition.TextComparison;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.List;
@@ -31,7 +31,7 @@ class FilterParsingTest {
 
     @Test
     void theFilterLanguageIsUsedForOciQueues() {
-        assertThat(new FilterLanguage().dialect()).isEqualTo(Dialect.OCI);
+        assertThat(new FilterLanguage().provider()).isEqualTo(Provider.OCI);
     }
 
     @ParameterizedTest

@@ -6,7 +6,7 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.workrequest.WorkRequest;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
@@ -71,7 +71,7 @@ class CreationIT {
     void aRetryCompletesAnInterruptedQueueCreation() {
         String id = resource(createQueue("half").accepted());
         WorkRequest request =
-                works.find(Dialect.OCI, createQueue("half").accepted()).orElseThrow();
+                works.find(Provider.OCI, createQueue("half").accepted()).orElseThrow();
         queues.delete(Ocid.queue(id).key(Tenancies.DEFAULT_ACCOUNT)); // as if the server had stopped before creating it
         assertThat(http.get("/queues/" + id).status()).isEqualTo(404);
 

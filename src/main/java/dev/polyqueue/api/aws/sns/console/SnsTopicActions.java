@@ -24,7 +24,7 @@ import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.console.Described;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.engine.account.Account;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.LockedTopic;
@@ -67,8 +67,8 @@ class SnsTopicActions implements TopicActions {
     }
 
     @Override
-    public Dialect dialect() {
-        return Dialect.SNS;
+    public Api api() {
+        return Api.SNS;
     }
 
     @Override
@@ -195,7 +195,7 @@ class SnsTopicActions implements TopicActions {
 
     private static String arn(Topic topic, String account, String queue) {
         return QueueArn.of(
-                        new QueueKey(topic.key().dialect(), account, topic.key().region(), queue))
+                        new QueueKey(topic.key().provider(), account, topic.key().region(), queue))
                 .toString();
     }
 

@@ -18,7 +18,7 @@ import dev.polyqueue.api.aws.sqs.message.MessageIds;
 import dev.polyqueue.api.aws.sqs.message.SqsServiceSender;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.AttemptResult;
 import dev.polyqueue.engine.topic.Publication;
@@ -94,8 +94,8 @@ class SnsPushSender implements PushSender {
     }
 
     @Override
-    public Dialect dialect() {
-        return Dialect.SNS.owner();
+    public Provider provider() {
+        return Provider.AWS;
     }
 
     @Override

@@ -15,7 +15,7 @@ import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.provisioning.DialectSection.Declared;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
-import dev.polyqueue.provisioning.DialectSection;
+import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.springframework.core.env.Environment;
  * Reads the section {@code sns}: topics with attributes, tags and subscriptions, named as in the API. Accounts and regions
  * are those of SQS.
  */
-public final class SnsSection implements DialectSection {
+public final class SnsSection implements ApiSection {
 
     private static final String KEY = "sns";
     private static final String TOPICS = "topics";

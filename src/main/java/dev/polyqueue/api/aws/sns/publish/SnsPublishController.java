@@ -3,12 +3,12 @@ package dev.polyqueue.api.aws.sns.publish;
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;
 
 /** The actions that publish messages. */
-@ApiController(Dialect.SNS)
+@ApiController(Api.SNS)
 class SnsPublishController {
 
     private final SnsPublishService messages;

@@ -1,13 +1,13 @@
 package dev.polyqueue.api.aws.sns.signature;
 
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.push.SigningCertificate;
 import dev.polyqueue.platform.push.SigningKeyService;
 import org.springframework.web.bind.annotation.GetMapping;
 
 /** Serves the signing certificate. The route is public, because message receivers have no access key. */
-@ApiController(Dialect.SNS)
+@ApiController(Api.SNS)
 class SnsCertificateController {
 
     private final SigningKeyService keys;

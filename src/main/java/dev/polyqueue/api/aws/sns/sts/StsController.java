@@ -5,10 +5,10 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.api.aws.sns.action.SnsActions;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 
 /** Tells callers who they are. Its requests are signed for {@code sts}. */
-@ApiController(Dialect.SNS)
+@ApiController(Api.SNS)
 class StsController {
 
     record GetCallerIdentityResult(String arn, String userId, String account) {}

@@ -3,11 +3,11 @@ package dev.polyqueue.api.aws.sns.subscription;
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 
 /** The actions on subscriptions: contract section 3. */
-@ApiController(Dialect.SNS)
+@ApiController(Api.SNS)
 class SnsSubscriptionController {
 
     private final SnsSubscriptionService subscriptions;

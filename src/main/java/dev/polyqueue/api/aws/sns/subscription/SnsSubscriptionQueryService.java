@@ -21,7 +21,7 @@ import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.http.DeliveryPolicy;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
@@ -113,7 +113,7 @@ class SnsSubscriptionQueryService {
         List<TopicSubscription> read;
         do {
             read = topics.listSubscriptions(
-                    Dialect.SNS.owner(), caller.region(), OWNER, caller.account(), lastId, limit);
+                    Provider.AWS, caller.region(), OWNER, caller.account(), lastId, limit);
             for (TopicSubscription each : read) {
                 lastId = each.subscription().id();
                 if (finder.exists(each.topic(), each.subscription())

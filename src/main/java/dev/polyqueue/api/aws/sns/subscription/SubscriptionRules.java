@@ -212,7 +212,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
         return QueueArn.parse(text)
                 .filter(arn -> arn.service().equals("sqs") && QueueNames.isVisibleAscii(text))
                 .map(QueueArn::key)
-                .map(key -> oneRegion ? new QueueKey(key.dialect(), key.account(), region(), key.name()) : key);
+                .map(key -> oneRegion ? new QueueKey(key.provider(), key.account(), region(), key.name()) : key);
     }
 
     /** The value to store; null for the default. */

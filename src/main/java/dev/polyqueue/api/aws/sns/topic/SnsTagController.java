@@ -3,11 +3,11 @@ package dev.polyqueue.api.aws.sns.topic;
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 
 /** The actions on the tags of topics. */
-@ApiController(Dialect.SNS)
+@ApiController(Api.SNS)
 class SnsTagController {
 
     private final SnsTagService tags;

@@ -9,7 +9,7 @@ import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsTopicFinder;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
@@ -99,7 +99,7 @@ class SnsTopicService {
     ListTopicsResult list(ListTopicsRequest request, AwsCaller caller) {
         Function<Topic, String> name = topic -> topic.key().name();
         BiFunction<@Nullable String, Integer, List<Topic>> all = (after, limit) ->
-                topics.list(new TopicListing(Dialect.SNS.owner(), caller.account(), caller.region(), "", after, limit));
+                topics.list(new TopicListing(Provider.AWS, caller.account(), caller.region(), "", after, limit));
         Page<Topic> page = Page.read(
                 request.nextToken(),
                 "topics " + caller.account() + " " + caller.region(),

@@ -6,7 +6,7 @@ import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
 import dev.polyqueue.api.aws.sns.SnsErrorShape;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -31,8 +31,8 @@ class SnsActionCatalog implements ActionCatalog {
     }
 
     @Override
-    public Dialect dialect() {
-        return Dialect.SNS;
+    public Api api() {
+        return Api.SNS;
     }
 
     @Override

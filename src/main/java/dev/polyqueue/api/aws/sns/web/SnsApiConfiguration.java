@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.sns.SnsSettings;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.dispatch.ApiDetector;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,7 +17,7 @@ class SnsApiConfiguration {
 
     @Bean
     AwsActionHandlerMapping snsHandlerMapping() {
-        return new AwsActionHandlerMapping(Dialect.SNS);
+        return new AwsActionHandlerMapping(Api.SNS);
     }
 
     /**

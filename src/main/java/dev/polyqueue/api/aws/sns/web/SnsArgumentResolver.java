@@ -6,7 +6,7 @@ import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.dispatch.ApiArgumentResolver;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Path;
 import jakarta.validation.Valid;
 import jakarta.validation.Validator;
@@ -37,7 +37,7 @@ class SnsArgumentResolver implements ApiArgumentResolver {
     public boolean supportsParameter(MethodParameter parameter) {
         ApiController controller = parameter.getContainingClass().getAnnotation(ApiController.class);
         Class<?> type = parameter.getParameterType();
-        return controller != null && controller.value() == Dialect.SNS && (type == AwsCaller.class || type.isRecord());
+        return controller != null && controller.value() == Api.SNS && (type == AwsCaller.class || type.isRecord());
     }
 
     @Override

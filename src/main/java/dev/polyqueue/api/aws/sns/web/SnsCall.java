@@ -16,7 +16,7 @@ import dev.polyqueue.api.aws.sqs.SqsPermissions;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.api.aws.web.ServiceSignals;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.platform.push.SigningCertificate;
@@ -53,7 +53,7 @@ final class SnsCall extends AwsCall {
     private final @Nullable String certificatePath;
 
     private SnsCall(ApiRequest request, SqsSettings settings, String service, @Nullable String certificatePath) {
-        super(Dialect.SNS, request, service.equals(ServiceSignals.STS) ? STS_XML : SNS_XML, settings);
+        super(Api.SNS, request, service.equals(ServiceSignals.STS) ? STS_XML : SNS_XML, settings);
         this.service = service;
         this.certificatePath = certificatePath;
     }

@@ -20,7 +20,7 @@ import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.ApiRequest;
@@ -68,7 +68,7 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
             SqsSendService sender,
             SqsValidator validator,
             AwsActionHandlerMapping sqsHandlerMapping) {
-        super(new Account(Dialect.SQS, settings.account(), settings.region()), AwsException.class);
+        super(new Account(Provider.AWS, settings.account(), settings.region()), AwsException.class);
         this.settings = settings;
         this.queues = queues;
         this.sender = sender;
@@ -94,7 +94,7 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
     public QueueKey create(Account owner, Map<String, ?> attributes) {
         Described.checkOwner(owner);
         QueueKey key =
-                new QueueKey(Dialect.SQS, owner.id(), owner.region(), String.valueOf(attributes.get(Described.NAME)));
+                new QueueKey(Provider.AWS, owner.id(), owner.region(), String.valueOf(attributes.get(Described.NAME)));
         return translateErrors(() -> {
             DescribedQueue queue = DescribedQueue.read(key, attributes);
             CreateQueueRequest request = new CreateQueueRequest(

@@ -3,12 +3,12 @@ package dev.polyqueue.api.aws.sqs.message;
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;
 
 /** The actions on messages. Their futures complete after the commit, and a long poll holds no thread. */
-@ApiController(Dialect.SQS)
+@ApiController(Api.SQS)
 class SqsMessageController {
 
     private final SqsSendService sender;

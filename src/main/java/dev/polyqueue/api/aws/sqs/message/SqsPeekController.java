@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.message;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /** LocalStack's developer endpoint, which is not part of SQS. */
-@ApiController(Dialect.SQS)
+@ApiController(Api.SQS)
 class SqsPeekController {
 
     private final SqsPeekService messages;

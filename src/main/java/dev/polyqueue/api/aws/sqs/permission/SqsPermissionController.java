@@ -3,11 +3,11 @@ package dev.polyqueue.api.aws.sqs.permission;
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 
 /** The actions on the permissions of queues. */
-@ApiController(Dialect.SQS)
+@ApiController(Api.SQS)
 class SqsPermissionController {
 
     private final SqsPermissionService permissions;

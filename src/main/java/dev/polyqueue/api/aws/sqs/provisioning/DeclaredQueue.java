@@ -11,7 +11,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Location;
-import dev.polyqueue.provisioning.DialectSection.Declared;
+import dev.polyqueue.provisioning.ApiSection.Declared;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;

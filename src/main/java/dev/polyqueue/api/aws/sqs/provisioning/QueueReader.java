@@ -11,7 +11,7 @@ import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
 import dev.polyqueue.api.aws.sqs.queue.RedrivePolicy;
 import dev.polyqueue.api.aws.sqs.queue.Tags;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Location;
@@ -61,7 +61,7 @@ final class QueueReader {
         String name = Objects.requireNonNullElse(givenName, ""); // to report other mistakes too
         this.kind = kind(section.value(FIFO_QUEUE), name);
         this.placement = Placement.read(section, settings, accounts);
-        this.key = new QueueKey(Dialect.SQS, placement.account(), placement.region(), name);
+        this.key = new QueueKey(Provider.AWS, placement.account(), placement.region(), name);
     }
 
     /** Uses the suffix of the queue's name if {@code FifoQueue} is neither true nor false, which is reported elsewhere. */

@@ -16,7 +16,7 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
-import dev.polyqueue.provisioning.DialectSection;
+import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** Reads the section {@code sqs}: queues with attributes, tags and dead-letter queues, named as in the API. */
-public final class SqsSection implements DialectSection {
+public final class SqsSection implements ApiSection {
 
     private static final String KEY = "sqs";
     private static final String QUEUES = "queues";

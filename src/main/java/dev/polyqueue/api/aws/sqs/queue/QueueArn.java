@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
 import dev.polyqueue.api.aws.Arn;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ public record QueueArn(String partition, String service, String region, String a
     }
 
     public QueueKey key() {
-        return new QueueKey(Dialect.SQS, account, region, name);
+        return new QueueKey(Provider.AWS, account, region, name);
     }
 
     public Arn toArn() {

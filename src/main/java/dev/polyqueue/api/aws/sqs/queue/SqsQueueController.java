@@ -3,12 +3,12 @@ package dev.polyqueue.api.aws.sqs.queue;
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 import java.util.concurrent.CompletableFuture;
 
 /** The actions on queues and their attributes. */
-@ApiController(Dialect.SQS)
+@ApiController(Api.SQS)
 class SqsQueueController {
 
     private final SqsQueueService queues;

@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -76,7 +76,7 @@ public class SqsQueueFinder {
         }
         String region = caller.signedForRegion() || path.region() != null ? path.region() : QueuePath.regionOfUrl(url);
         return new QueueKey(
-                Dialect.SQS,
+                Provider.AWS,
                 path.account() == null ? caller.account() : path.account(),
                 region == null || settings.oneRegion() ? caller.region() : region,
                 path.name());

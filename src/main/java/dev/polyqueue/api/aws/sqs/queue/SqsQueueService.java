@@ -16,7 +16,7 @@ import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
@@ -94,7 +94,7 @@ public class SqsQueueService implements ServerState {
     }
 
     private static QueueKey keyOf(CreateQueueRequest request, String account, String region) {
-        return new QueueKey(Dialect.SQS, account, region, QueueNames.check(request.queueName(), kindOf(request)));
+        return new QueueKey(Provider.AWS, account, region, QueueNames.check(request.queueName(), kindOf(request)));
     }
 
     private static QueueKind kindOf(CreateQueueRequest request) {
@@ -156,7 +156,7 @@ public class SqsQueueService implements ServerState {
     GetQueueUrlResult getUrl(GetQueueUrlRequest request, AwsCaller caller) {
         String owner = request.queueOwnerAwsAccountId();
         String account = owner == null || owner.isEmpty() ? caller.account() : owner;
-        QueueKey key = new QueueKey(Dialect.SQS, account, caller.region(), request.queueName());
+        QueueKey key = new QueueKey(Provider.AWS, account, caller.region(), request.queueName());
         if (!QueueNames.canExist(key)) {
             throw SqsError.QUEUE_DOES_NOT_EXIST.exception();
         }
@@ -184,7 +184,7 @@ public class SqsQueueService implements ServerState {
                 caller,
                 (after, limit) -> QueueNames.isVisibleAscii(prefix)
                         ? queues.list(
-                                new QueueListing(Dialect.SQS, caller.account(), caller.region(), prefix, after, limit))
+                                new QueueListing(Provider.AWS, caller.account(), caller.region(), prefix, after, limit))
                         : List.of());
         return new ListQueuesResult(page.urls(), page.nextToken());
     }
@@ -198,7 +198,7 @@ public class SqsQueueService implements ServerState {
                 key.name(),
                 caller,
                 (after, limit) -> queues.listSources(
-                        new QueueListing(Dialect.SQS, key.account(), key.region(), "", after, limit), key.name()));
+                        new QueueListing(Provider.AWS, key.account(), key.region(), "", after, limit), key.name()));
         return new ListDeadLetterSourceQueuesResult(page.urls(), page.nextToken());
     }
 

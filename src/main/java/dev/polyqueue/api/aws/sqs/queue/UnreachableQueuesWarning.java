@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.StoreUnavailableException;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.security.keys.Keys;
@@ -47,7 +47,7 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
     }
 
     private void warn() {
-        List<String> regions = queues.regions(Dialect.SQS);
+        List<String> regions = queues.regions(Provider.AWS);
         List<String> others = regions.stream()
                 .filter(region -> !region.equals(settings.region()))
                 .toList();
@@ -74,7 +74,7 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
     }
 
     private boolean isEmpty(String region) {
-        return queues.list(new QueueListing(Dialect.SQS, settings.account(), region, "", null, 1))
+        return queues.list(new QueueListing(Provider.AWS, settings.account(), region, "", null, 1))
                 .isEmpty();
     }
 }

@@ -95,7 +95,7 @@ class SqsMoveTaskService {
     private List<Queue> queuesThatDeadLetterTo(Queue deadLetterQueue, int limit) {
         QueueKey key = deadLetterQueue.key();
         return queues.listSources(
-                new QueueListing(key.dialect(), key.account(), key.region(), "", null, limit), key.name());
+                new QueueListing(key.provider(), key.account(), key.region(), "", null, limit), key.name());
     }
 
     CancelMessageMoveTaskResult cancel(CancelMessageMoveTaskRequest request, AwsCaller caller) {

@@ -3,11 +3,11 @@ package dev.polyqueue.api.aws.sqs.tag;
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 
 /** The actions on the tags of queues: contract section 2.20. */
-@ApiController(Dialect.SQS)
+@ApiController(Api.SQS)
 class SqsTagController {
 
     private final SqsTagService tags;

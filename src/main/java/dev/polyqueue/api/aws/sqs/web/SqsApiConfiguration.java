@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.web;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.dispatch.ApiDetector;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -16,7 +16,7 @@ class SqsApiConfiguration {
 
     @Bean
     AwsActionHandlerMapping sqsHandlerMapping() {
-        return new AwsActionHandlerMapping(Dialect.SQS);
+        return new AwsActionHandlerMapping(Api.SQS);
     }
 
     @Bean

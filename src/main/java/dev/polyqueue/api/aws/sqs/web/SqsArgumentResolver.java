@@ -8,7 +8,7 @@ import dev.polyqueue.api.aws.sqs.redrive.SourceQueueRequest;
 import dev.polyqueue.api.dispatch.ApiArgumentResolver;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -37,7 +37,7 @@ class SqsArgumentResolver implements ApiArgumentResolver {
     public boolean supportsParameter(MethodParameter parameter) {
         ApiController controller = parameter.getContainingClass().getAnnotation(ApiController.class);
         Class<?> type = parameter.getParameterType();
-        return controller != null && controller.value() == Dialect.SQS && (type == AwsCaller.class || type.isRecord());
+        return controller != null && controller.value() == Api.SQS && (type == AwsCaller.class || type.isRecord());
     }
 
     @Override

@@ -11,7 +11,7 @@ import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.SqsAccessControl;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
@@ -84,7 +84,7 @@ class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
                 return named.sourceArn();
             }
             QueueKey queue = named.queueName() != null
-                    ? new QueueKey(Dialect.SQS, caller.account(), caller.region(), named.queueName())
+                    ? new QueueKey(Provider.AWS, caller.account(), caller.region(), named.queueName())
                     : queues.keyOf(named, caller);
             return QueueArn.of(queue).toString();
         } catch (AwsException namesNoQueue) {

@@ -9,7 +9,7 @@ import dev.polyqueue.api.aws.protocol.QueryStyle;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.RequestBodies;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ abstract sealed class SqsCall extends AwsCall
 
     /** @param queuePath the path of the queue that the request was sent to, or null */
     SqsCall(ApiRequest request, Protocol protocol, SqsSettings settings, @Nullable String queuePath) {
-        super(Dialect.SQS, request, protocol, settings);
+        super(Api.SQS, request, protocol, settings);
         this.queuePath = queuePath;
     }
 

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.web;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.web.Cors;
 import dev.polyqueue.api.dispatch.ApiController;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Api;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestMethod;
 
 /** Tells browsers whether a web page may call SQS. */
-@ApiController(Dialect.SQS)
+@ApiController(Api.SQS)
 class SqsPreflightController {
 
     private final Cors cors;

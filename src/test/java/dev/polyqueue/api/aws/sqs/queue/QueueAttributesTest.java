@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Contract(value = "3.1", evidence = Evidence.RECORDED)
 class QueueAttributesTest {
 
-    private static final QueueKey KEY = new QueueKey(Dialect.SQS, "123456789012", "eu-west-1", "q");
+    private static final QueueKey KEY = new QueueKey(Provider.AWS, "123456789012", "eu-west-1", "q");
     private static final String DEAD_LETTER_ARN = "arn:aws:sqs:eu-west-1:123456789012:dead";
 
     private static final String DENY_ALL =

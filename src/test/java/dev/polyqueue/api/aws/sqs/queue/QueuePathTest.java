@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -69,7 +69,7 @@ class QueuePathTest {
         "http://123456789012/q1, 111111111111, q1",
     })
     void everyFormOfQueueUrlIdentifiesAccountAndQueue(String url, String account, String name) {
-        assertThat(key(url, call(false))).isEqualTo(new QueueKey(Dialect.SQS, account, "eu-west-1", name));
+        assertThat(key(url, call(false))).isEqualTo(new QueueKey(Provider.AWS, account, "eu-west-1", name));
     }
 
     @ParameterizedTest
@@ -81,8 +81,8 @@ class QueuePathTest {
             })
     @Contract(value = "1.8", evidence = Evidence.ASSUMED)
     void queueUrlsCanContainTheRegion(String url) {
-        assertThat(key(url, call(false))).isEqualTo(new QueueKey(Dialect.SQS, "123456789012", "us-east-1", "q1"));
-        assertThat(key(url, call(true))).isEqualTo(new QueueKey(Dialect.SQS, "123456789012", "eu-west-1", "q1"));
+        assertThat(key(url, call(false))).isEqualTo(new QueueKey(Provider.AWS, "123456789012", "us-east-1", "q1"));
+        assertThat(key(url, call(true))).isEqualTo(new QueueKey(Provider.AWS, "123456789012", "eu-west-1", "q1"));
     }
 
     @ParameterizedTest

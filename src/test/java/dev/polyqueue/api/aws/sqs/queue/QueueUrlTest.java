@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
-import dev.polyqueue.engine.queue.Dialect;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.TestExchange;
 import dev.polyqueue.testing.Contract;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Contract(value = "1.8", evidence = Evidence.ASSUMED)
 class QueueUrlTest {
 
-    private static final QueueKey KEY = new QueueKey(Dialect.SQS, "123456789012", "eu-west-1", "q");
+    private static final QueueKey KEY = new QueueKey(Provider.AWS, "123456789012", "eu-west-1", "q");
 
     private final TestExchange exchange = new TestExchange("POST", "/", 9324);
 

@@ -10,8 +10,8 @@ import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
-/** A dialect's section of queue files. */
-public interface DialectSection {
+/** An API's section of queue files. */
+public interface ApiSection {
 
     /** The key of the section. */
     String key();
@@ -20,11 +20,11 @@ public interface DialectSection {
      * Reads the sections and checks everything that can be checked without the database. Mistakes are added to the problems.
      *
      * @param parts the section of each file that has one
-     * @param environment the source of the dialect's settings
+     * @param environment the source of the API's settings
      */
     Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems);
 
-    /** The declarations for one dialect in all queue files. */
+    /** The declarations for one API in all queue files. */
     interface Declarations {
 
         /** Checks the declarations against what exists on the server, without changing anything. */
@@ -50,9 +50,9 @@ public interface DialectSection {
     }
 
     /**
-     * What dialects need to check and apply declarations.
+     * What APIs need to check and apply declarations.
      *
-     * @param beans provides a dialect's own services, which do not exist yet when the files are read
+     * @param beans provides an API's own services, which do not exist yet when the files are read
      */
     record EngineServices(QueueService queues, TopicService topics, Clocks clocks, BeanFactory beans) {}
 }

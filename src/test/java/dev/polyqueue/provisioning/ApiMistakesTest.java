@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The mistakes that each dialect reports. A snippet is one queue, whose first key is in column 1 of line 2. */
-class DialectMistakesTest {
+/** The mistakes that each API reports. A snippet is one queue, whose first key is in column 1 of line 2. */
+class ApiMistakesTest {
 
     @TempDir
     private Path folder;
