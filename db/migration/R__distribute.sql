@@ -37,7 +37,7 @@ BEGIN
         PERFORM truncate_local_data_after_distributing_table(name);
     END LOOP;
 
-    -- The rows for the planner, see V1, have gone to one shard. Each of the others needs them too.
+    -- The filler rows for the planner (see V1__baseline.sql) are all in one shard. The other shards need them too.
     IF NOT EXISTS (SELECT 1 FROM delivery WHERE queue_id < 0 AND consumer_group_id = 0 AND id = 1) THEN
         SELECT array_agg(id) INTO shards FROM (
             SELECT max(id) AS id FROM generate_series(-10000, -1) AS id GROUP BY get_shard_id_for_distribution_column('delivery', id)) AS shard;

@@ -1,4 +1,18 @@
--- Queues, topics and what else is managed rather than sent, and what all nodes share.
+-- Polyqueue's schema, in three parts:
+--
+--   1. Management data: queues, topics, tasks and accounts. These tables change rarely.
+--   2. State that all servers share.
+--   3. Messages. Sends, receives, deletions and publishes read and write only these tables.
+--
+-- Never edit this file, not even a comment: Flyway refuses a database that was created from another text. Add a new
+-- migration instead. On Citus, R__distribute.sql then distributes the tables of part 3.
+--
+-- Times of type bigint are epoch milliseconds. Times of queues and messages come from the account's clock, which a test
+-- can move. A "provider" column holds the cloud that a row belongs to; SQS and SNS share the provider AWS.
+
+------------------------------------------------------------------------------------------------------------------------
+-- 1. Management data
+------------------------------------------------------------------------------------------------------------------------
 
 CREATE SEQUENCE queue_number;
 CREATE SEQUENCE consumer_group_number AS integer;
@@ -16,35 +30,43 @@ CREATE TABLE queue (
     visibility_timeout_ms bigint      NOT NULL,
     retention_ms          bigint      NOT NULL,
     receive_wait_ms       bigint      NOT NULL,
-    maximum_message_size  integer     NOT NULL,
-    dead_letter_queue     text,
+    maximum_message_size  integer     NOT NULL,     -- in bytes
+    dead_letter_queue     text,                     -- a queue name in the same provider, account and region
     max_receive_count     integer,
     deduplication_scope   text        NOT NULL CHECK (deduplication_scope IN ('QUEUE', 'MESSAGE_GROUP')),
-    bucketing             text        NOT NULL CHECK (bucketing IN ('NONE', 'PRIORITY', 'CHANNEL')),
-    attributes            jsonb       NOT NULL,     -- what only the API understands
+    bucketing             text        NOT NULL CHECK (bucketing IN ('NONE', 'PRIORITY', 'CHANNEL')), -- see delivery
+    attributes            jsonb       NOT NULL,     -- values that only the API interprets
     tags                  jsonb       NOT NULL,
     created_at            timestamptz NOT NULL,
     modified_at           timestamptz NOT NULL,
-    version               bigint      NOT NULL,
+    version               bigint      NOT NULL,     -- grows with every change
     UNIQUE (provider, account, region, name)
 );
 CREATE INDEX queue_account ON queue (account);
 
--- Every queue has a consumer group named 'primary'. A dead-letter group is a consumer group like any other, except that nothing is sent to it.
+-- Each consumer group gets its own delivery of a message. Every queue has a group named 'primary', and only OCI lets
+-- users add more. A dead-letter group holds the dead letters of another group and gets no sends.
 CREATE TABLE consumer_group (
-    consumer_group_id integer     PRIMARY KEY,      -- where its deliveries are now; a purge gives it a new one
+    consumer_group_id integer     PRIMARY KEY,      -- the key of its deliveries; a purge assigns a new one
     queue_id          bigint      NOT NULL REFERENCES queue (id) ON DELETE CASCADE,
     name              text        NOT NULL COLLATE "C",
-    dead_letters_of   text        COLLATE "C",      -- the name of the consumer group whose dead-letter group this is
+    dead_letters_of   text        COLLATE "C",      -- in a dead-letter group, the name of its source group
     enabled           boolean     NOT NULL,
-    filter            text,
-    max_receive_count integer,                      -- null: the queue's
-    attributes        jsonb       NOT NULL,
+    filter            text,                         -- null selects every message
+    max_receive_count integer,                      -- null uses the queue's value
+    attributes        jsonb       NOT NULL,         -- values that only the API interprets
     tags              jsonb       NOT NULL,
     created_at        timestamptz NOT NULL,
     modified_at       timestamptz NOT NULL,
     UNIQUE (queue_id, name)
 );
+
+-- Consumer groups that were purged or deleted. A background job deletes their deliveries in small steps.
+CREATE TABLE discarded_consumer_group (
+    consumer_group_id integer PRIMARY KEY,
+    queue_id          bigint  NOT NULL,
+    since             bigint  NOT NULL
+) WITH (vacuum_truncate = off);                     -- see "A full disk" below
 
 CREATE TABLE topic (
     id                   bigint      PRIMARY KEY,
@@ -52,40 +74,52 @@ CREATE TABLE topic (
     account              text        NOT NULL,
     region               text        NOT NULL,
     name                 text        NOT NULL COLLATE "C",
-    maximum_message_size integer     NOT NULL,
+    maximum_message_size integer     NOT NULL,      -- in bytes
     retention_ms         bigint      NOT NULL,
-    attributes           jsonb       NOT NULL,      -- what only the API understands
+    attributes           jsonb       NOT NULL,      -- values that only the API interprets
     created_at           timestamptz NOT NULL,
     modified_at          timestamptz NOT NULL,
+    tags                 jsonb       NOT NULL DEFAULT '{}',
+    deduplication_scope  text        CHECK (deduplication_scope IN ('TOPIC', 'MESSAGE_GROUP')), -- null unless FIFO
     UNIQUE (provider, account, region, name)
 );
 
+-- The subscribed queue and the dead-letter queue have the topic's provider. A null account or region means the topic's.
 CREATE TABLE subscription (
-    id          bigint      PRIMARY KEY,
-    topic_id    bigint      NOT NULL REFERENCES topic (id) ON DELETE CASCADE,
-    name        text        NOT NULL COLLATE "C",
-    endpoint    text        NOT NULL,               -- as the subscriber gave it
-    queue       text,                               -- name of the queue that the endpoint is
-    format      text        NOT NULL,
-    retry       text        NOT NULL,
-    tag         text,                               -- null: every message
-    created_at  timestamptz NOT NULL,
-    modified_at timestamptz NOT NULL,
+    id                  bigint      PRIMARY KEY,
+    topic_id            bigint      NOT NULL REFERENCES topic (id) ON DELETE CASCADE,
+    name                text        NOT NULL COLLATE "C",
+    endpoint            text        NOT NULL,       -- as the subscriber gave it
+    queue               text,                       -- the queue name, if the endpoint is a queue
+    format              text        NOT NULL,
+    retry               text        NOT NULL,
+    tag                 text,                       -- null selects every message
+    created_at          timestamptz NOT NULL,
+    modified_at         timestamptz NOT NULL,
+    dead_letter_queue   text,                       -- the name of the queue for undeliverable messages
+    attributes          jsonb       NOT NULL DEFAULT '{}', -- values that only the API interprets
+    queue_account       text,
+    queue_region        text,
+    dead_letter_account text,
+    dead_letter_region  text,
+    expires_at          timestamptz,                -- null if it never expires
     UNIQUE (topic_id, name)
 );
+CREATE INDEX subscription_expiry ON subscription (expires_at) WHERE expires_at IS NOT NULL;
 
--- Tasks that move messages out of a dead-letter queue. They go on after a restart. A task leaves behind what has nowhere to
--- go, and remembers how far it has come in the key of the deliveries, so that no step looks at all of them again.
+-- Tasks that move messages out of a dead-letter queue. They survive a restart. A task skips messages that have no
+-- destination, and stores its position in the passed_* columns so that later steps do not read them again.
 CREATE TABLE move_task (
     id                   text        PRIMARY KEY,
-    queue_id             bigint      NOT NULL,      -- the queue that messages are moved out of
+    queue_id             bigint      NOT NULL,      -- the source queue
     provider             text        NOT NULL,
     account              text        NOT NULL,
     region               text        NOT NULL,
     source               text        NOT NULL,
-    destination          text,                      -- null: back to where each message came from
+    destination          text,                      -- null returns each message to the queue that it came from
     per_second           integer,
-    status               text        NOT NULL CHECK (status IN ('RUNNING', 'CANCELLING', 'CANCELLED', 'COMPLETED', 'FAILED')),
+    status               text        NOT NULL
+        CHECK (status IN ('RUNNING', 'CANCELLING', 'CANCELLED', 'COMPLETED', 'FAILED')),
     failure              text,
     started_at           timestamptz NOT NULL,
     moved                bigint      NOT NULL,
@@ -97,80 +131,7 @@ CREATE TABLE move_task (
 CREATE UNIQUE INDEX move_task_active ON move_task (queue_id) WHERE status IN ('RUNNING', 'CANCELLING');
 CREATE INDEX move_task_latest ON move_task (queue_id, started_at DESC);
 
--- What an API was asked to do and reports on later. It outlives the queue that it was about.
-CREATE TABLE work_request (
-    id          text        PRIMARY KEY,
-    provider    text        NOT NULL,
-    account     text        NOT NULL,
-    operation   text        NOT NULL,
-    owner       text        NOT NULL,               -- what listings are narrowed by: the compartment
-    attributes  jsonb       NOT NULL,
-    retry_scope text,
-    retry_token text,
-    fingerprint text,                               -- of the request that the token came with
-    accepted_at timestamptz NOT NULL,
-    finished_at timestamptz NOT NULL                -- may lie ahead
-);
-CREATE UNIQUE INDEX work_request_retry ON work_request (provider, retry_scope, retry_token);
-CREATE INDEX work_request_accepted ON work_request (provider, accepted_at);
-
--- What an account says about itself and not about any of its queues, such as where MNS is to put its logs.
-CREATE TABLE account_attributes (
-    provider   text  NOT NULL,
-    account    text  NOT NULL,
-    region     text  NOT NULL,
-    attributes jsonb NOT NULL,
-    PRIMARY KEY (provider, account, region)
-);
-
--- What an account had at some time, to be restored later. The copies of its messages are where all messages are, but in consumer
--- groups that belong to no queue.
-CREATE TABLE snapshot (
-    account  text   NOT NULL,
-    name     text   NOT NULL COLLATE "C",
-    taken_at bigint NOT NULL,                       -- by the clock of the account
-    used_at  bigint NOT NULL,                       -- when the account was used last, in real time
-    queues   jsonb  NOT NULL,                       -- rows of queue; "consumer_groups" has those of consumer_group, with the new IDs
-    topics   jsonb  NOT NULL,                       -- rows of topic; "subscriptions" has those of subscription
-    messages bigint NOT NULL,
-    PRIMARY KEY (account, name)
-);
-
--- One row that all nodes share.
-CREATE TABLE cluster (
-    id             integer     PRIMARY KEY CHECK (id = 1),
-    next_node      integer     NOT NULL,            -- given to the next node that starts
-    server_started timestamptz,                     -- of the PostgreSQL server. A promoted standby may lack the last nodes
-                                                    -- that joined, so node numbers leave a gap after each of its starts
-    receipt_secret bytea       NOT NULL             -- authenticates receipt handles
-);
-
--- What is made once and then is the same on all nodes and after every restart, such as the key that signs pushes.
-CREATE TABLE cluster_secret (
-    name    text  PRIMARY KEY,
-    content bytea NOT NULL
-);
-
--- Every change of a queue or topic raises one of these rows, and servers watch their sum. A change takes any row that is free, so a
--- server that freezes before its commit holds up no change of another queue.
-CREATE TABLE change_counter (
-    id      integer PRIMARY KEY,
-    changes bigint  NOT NULL
-) WITH (fillfactor = 30, autovacuum_vacuum_threshold = 500);
-INSERT INTO change_counter (id, changes) SELECT id, 0 FROM generate_series(1, 32) AS id;
-
--- When the database's clock is set back, messages must not vanish until the old time comes again. So nodes keep their time
--- and run slower until that clock has caught up. This row says by how much they are ahead of it, for all nodes to agree and
--- for those that start later. While messages come and go it is renewed every few seconds: a node that finds the database's
--- clock before "since" knows that it was set back.
-CREATE TABLE clock_lead (
-    id     integer PRIMARY KEY CHECK (id = 1),
-    since  bigint  NOT NULL,                        -- time of the database's clock
-    millis bigint  NOT NULL                         -- the lead at that time; it shrinks from then on
-) WITH (fillfactor = 10);
-INSERT INTO clock_lead (id, since, millis) VALUES (1, 0, 0);
-
--- What is to be done with many messages, which are selected first. It goes on after a restart.
+-- The console's tasks that first select many messages and then delete, release or redrive them. They survive a restart.
 CREATE TABLE bulk_task (
     id             text        PRIMARY KEY,
     queue_id       bigint      NOT NULL REFERENCES queue (id) ON DELETE CASCADE,
@@ -181,21 +142,22 @@ CREATE TABLE bulk_task (
     consumer_group text        NOT NULL,
     action         text        NOT NULL CHECK (action IN ('DELETE', 'RELEASE', 'REDRIVE')),
     per_second     integer,
-    status         text        NOT NULL CHECK (status IN ('SELECTING', 'SELECTED', 'RUNNING', 'CANCELLED', 'COMPLETED', 'FAILED')),
-    created_at     timestamptz NOT NULL,            -- by the clock of the service, like the next one
-    progressed_at  timestamptz NOT NULL,            -- when something has happened last
-    selected       bigint      NOT NULL DEFAULT 0,  -- the number of messages, of which so many:
+    status         text        NOT NULL
+        CHECK (status IN ('SELECTING', 'SELECTED', 'RUNNING', 'CANCELLED', 'COMPLETED', 'FAILED')),
+    created_at     timestamptz NOT NULL,            -- by the server's clock, not the account's
+    progressed_at  timestamptz NOT NULL,            -- the time of the latest step, by the same clock
+    selected       bigint      NOT NULL DEFAULT 0,  -- the number of selected messages
     done           bigint      NOT NULL DEFAULT 0,
-    changed        bigint      NOT NULL DEFAULT 0,  -- are no longer where they were, and were left alone
-    without_source bigint      NOT NULL DEFAULT 0   -- have no queue to return to
+    changed        bigint      NOT NULL DEFAULT 0,  -- skipped because they changed after they were selected
+    without_source bigint      NOT NULL DEFAULT 0   -- skipped because they have no queue to return to
 );
 CREATE INDEX bulk_task_latest ON bulk_task (queue_id, created_at DESC);
 CREATE INDEX bulk_task_running ON bulk_task (created_at) WHERE status = 'RUNNING';
 
--- Where the selected messages were, many in each row.
+-- The positions of the messages that a bulk task has selected. Each row holds many, in parallel arrays.
 CREATE TABLE bulk_message (
     task_id        text   NOT NULL REFERENCES bulk_task (id) ON DELETE CASCADE,
-    before         bigint NOT NULL,                 -- how many are in the rows before
+    before         bigint NOT NULL,                 -- the number of messages in the task's earlier rows
     buckets        int4[] NOT NULL,
     visible_at     int8[] NOT NULL,
     ids            int8[] NOT NULL,
@@ -204,42 +166,175 @@ CREATE TABLE bulk_message (
     PRIMARY KEY (task_id, before)
 );
 
--- The messages of queues and topics. Every request for messages reads and writes only these tables.
---
--- They are written as often as the server is asked, so their storage parameters matter: fillfactor leaves room for updates
--- within the page, which then need no new index entries, and vacuum runs soon and without pauses, because a claim has to
--- step over what it has not removed yet.
+-- OCI's records of asynchronous operations. A work request outlives its queue.
+CREATE TABLE work_request (
+    id          text        PRIMARY KEY,
+    provider    text        NOT NULL,
+    account     text        NOT NULL,
+    operation   text        NOT NULL,
+    owner       text        NOT NULL,               -- the compartment, by which listings are filtered
+    attributes  jsonb       NOT NULL,
+    retry_scope text,
+    retry_token text,
+    fingerprint text,                               -- of the request that had the retry token
+    accepted_at timestamptz NOT NULL,
+    finished_at timestamptz NOT NULL                -- may be in the future
+);
+CREATE UNIQUE INDEX work_request_retry ON work_request (provider, retry_scope, retry_token);
+CREATE INDEX work_request_accepted ON work_request (provider, accepted_at);
 
--- One row for each message and consumer group. The primary key is the order in which messages are received: a claim reads it
--- from the start, and to receive or to hide a message is to move its row. So all of them cost the same whatever the backlog.
-CREATE TABLE delivery (
-    visible_at        bigint  NOT NULL,             -- epoch milliseconds, as all times of messages
-    id                bigint  NOT NULL,             -- grows with the time of sending
-    sent_at           bigint  NOT NULL,
-    first_received_at bigint,
+-- Settings of a whole account, such as the logging bucket of MNS.
+CREATE TABLE account_attributes (
+    provider   text  NOT NULL,
+    account    text  NOT NULL,
+    region     text  NOT NULL,
+    attributes jsonb NOT NULL,
+    PRIMARY KEY (provider, account, region)
+);
+
+-- Accounts that were created for a test, or for which a test has declared queues.
+CREATE TABLE test_account (
+    account   text    PRIMARY KEY,                  -- 12 digits, or 'default' for the default accounts of all APIs
+    queues    text    NOT NULL,                     -- the text of a queue file
+    temporary boolean NOT NULL,                     -- whether it is deleted when nobody uses it
+    used_at   bigint  NOT NULL                      -- in real time
+);
+
+-- Clocks that a test has moved or frozen. The account's message times follow them, so they must survive a restart.
+CREATE TABLE account_clock (
+    account   text   PRIMARY KEY,
+    lead_ms   bigint NOT NULL,                      -- how far the clock is ahead of real time
+    frozen_at bigint                                -- the time that a frozen clock shows; null if it runs
+);
+
+-- Saved states of an account, which a test can restore. The saved messages are in the ordinary message tables, under
+-- consumer group IDs that only the snapshot knows.
+CREATE TABLE snapshot (
+    account  text   NOT NULL,
+    name     text   NOT NULL COLLATE "C",
+    taken_at bigint NOT NULL,                       -- by the account's clock
+    used_at  bigint NOT NULL,                       -- the account's latest use, in real time
+    queues   jsonb  NOT NULL,                       -- rows of queue, each with its "consumer_groups" under those IDs
+    topics   jsonb  NOT NULL,                       -- rows of topic, each with its "subscriptions"
+    messages bigint NOT NULL,
+    PRIMARY KEY (account, name)
+);
+
+------------------------------------------------------------------------------------------------------------------------
+-- 2. State that all servers share
+------------------------------------------------------------------------------------------------------------------------
+
+-- A single row. Each server takes a number from it when it starts. A promoted standby may have missed the latest of
+-- these updates, so the numbers skip ahead after each start of PostgreSQL.
+CREATE TABLE cluster (
+    id             integer     PRIMARY KEY CHECK (id = 1),
+    next_node      integer     NOT NULL,            -- the number for the next server that starts
+    server_started timestamptz,                     -- when PostgreSQL started
+    receipt_secret bytea       NOT NULL             -- authenticates receipt handles
+);
+
+-- Secrets that are generated once and then used by all servers, such as the key that signs pushes.
+CREATE TABLE cluster_secret (
+    name    text  PRIMARY KEY,
+    content bytea NOT NULL
+);
+
+-- Every change to a queue or topic increments one of these rows, and servers watch their sum. A change takes any
+-- unlocked row, so a server that freezes before its commit does not block changes to other queues.
+CREATE TABLE change_counter (
+    id      integer PRIMARY KEY,
+    changes bigint  NOT NULL
+) WITH (fillfactor = 30, autovacuum_vacuum_threshold = 500);
+INSERT INTO change_counter (id, changes) SELECT id, 0 FROM generate_series(1, 32) AS id;
+
+-- When the database's clock is set back, messages must not stay hidden until the old time comes again. So the servers
+-- keep their time and run slower until that clock has caught up. This row stores their lead, so that all servers agree
+-- on it. While messages flow it is renewed every few seconds: a database time before "since" reveals a step back.
+CREATE TABLE clock_lead (
+    id     integer PRIMARY KEY CHECK (id = 1),
+    since  bigint  NOT NULL,                        -- by the database's clock
+    millis bigint  NOT NULL                         -- the lead at that time; it shrinks from then on
+) WITH (fillfactor = 10);
+INSERT INTO clock_lead (id, since, millis) VALUES (1, 0, 0);
+
+------------------------------------------------------------------------------------------------------------------------
+-- 3. Messages
+--
+-- Every row has a queue_id or a topic_id, by which Citus keeps a whole queue or topic on one node. Citus requires that
+-- column in the primary key. Where a consumer group ID already identifies the queue, queue_id comes last.
+--
+-- These tables are written on every request, so their storage parameters matter. The fillfactor leaves room for updates
+-- within a page, which need no new index entries. Autovacuum runs early and without pauses, because a claim has to skip
+-- the dead rows. Bodies are stored uncompressed (EXTERNAL), because compressing takes longer than writing.
+------------------------------------------------------------------------------------------------------------------------
+
+-- The consumer groups that currently accept messages. Statements on messages check and lock these rows instead of those
+-- in queue and consumer_group, which Citus keeps on another node. They change in the same transaction as the queue.
+CREATE TABLE active_consumer_group (
+    queue_id          bigint  NOT NULL,
+    queue_version     bigint  NOT NULL,
     consumer_group_id integer NOT NULL,
-    bucket            integer NOT NULL DEFAULT 0,   -- the priority, or the number of the channel; -1: received before
-    receive_count     integer NOT NULL DEFAULT 0,
-    previous_receives integer NOT NULL DEFAULT 0,   -- how many of them were in the queue that it was dead-lettered from
-    source            text,                         -- the queue that it was dead-lettered from
-    channel           text    COLLATE "C",
-    attributes        bytea,
-    body              bytea,                        -- null: the message is in payload
-    PRIMARY KEY (consumer_group_id, bucket, visible_at, id) INCLUDE (receive_count)
+    PRIMARY KEY (queue_id, consumer_group_id)
+) WITH (fillfactor = 70);
+
+-- The messages of standard queues: one row for each message and consumer group. The primary key is the order of
+-- delivery. A claim reads it from the start, and hides a message by moving its visible_at into the future, so the cost
+-- does not depend on the backlog.
+--
+-- A bucket is a part of a consumer group's messages that a claim can read by itself. Its meaning depends on
+-- queue.bucketing:
+--
+--   NONE (SQS)       0: never received; -1: received before; -2 and -3: the same for messages with a message group
+--   PRIORITY (MNS)   the priority, from 1 to 16
+--   CHANNEL (OCI)    a hash of the channel's name; 0 for a message without a channel
+CREATE TABLE delivery (
+    visible_at         bigint  NOT NULL,
+    id                 bigint  NOT NULL,            -- the message ID, which grows with the time of sending
+    sent_at            bigint  NOT NULL,
+    first_received_at  bigint,
+    consumer_group_id  integer NOT NULL,
+    bucket             integer NOT NULL DEFAULT 0,
+    receive_count      integer NOT NULL DEFAULT 0,
+    previous_receives  integer NOT NULL DEFAULT 0,  -- in a dead letter, the part of receive_count from its source queue
+    source             text,                        -- in a dead letter, the name of its source queue
+    channel            text    COLLATE "C",
+    attributes         bytea,
+    body               bytea,                       -- null if the message is in payload
+    message_group_hash bigint,                      -- only for SQS messages with a message group (fair queues)
+    queue_id           bigint  NOT NULL,
+    PRIMARY KEY (consumer_group_id, bucket, visible_at, id, queue_id) INCLUDE (receive_count)
 ) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 2000,
         autovacuum_vacuum_cost_delay = 0, autovacuum_analyze_scale_factor = 0.5);
-ALTER TABLE delivery ALTER body SET STORAGE EXTERNAL; -- compressing costs more time than writing
+ALTER TABLE delivery ALTER body SET STORAGE EXTERNAL;
 
--- Where the deliveries are now whose older receipts name another key.
+-- Fair queues: within each minute, a claim can skip all messages of a noisy message group at once. The first column is
+-- an expression so that PostgreSQL cannot choose the primary key instead, which would read the whole backlog.
+CREATE INDEX delivery_message_group
+    ON delivery ((consumer_group_id + 0), bucket, (visible_at / 60000), message_group_hash, visible_at, id)
+    WHERE message_group_hash IS NOT NULL;
+
+-- MNS: finds the messages whose last visibility timeout has ended, however many others are ahead of them. It contains
+-- only received messages with a priority, so other queues do not pay for it.
+CREATE INDEX delivery_received ON delivery (consumer_group_id, receive_count, visible_at)
+    WHERE receive_count > 0 AND bucket > 0 AND channel IS NULL;
+
+-- OCI: a released message returns to its original position, which claims have already passed. This index tells them how
+-- far to go back. The expression has the same purpose as in delivery_message_group.
+CREATE INDEX delivery_released ON delivery ((consumer_group_id + 0), bucket, visible_at)
+    WHERE receive_count > 0 AND visible_at <= sent_at;
+
+-- A receipt contains the primary key of its delivery. If the delivery has moved since, this table has its current key.
 CREATE TABLE moved_delivery (
     id                bigint  NOT NULL,
     visible_at        bigint  NOT NULL,
     consumer_group_id integer NOT NULL,
     bucket            integer NOT NULL,
-    PRIMARY KEY (consumer_group_id, id)
-) WITH (fillfactor = 70, autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0);
+    queue_id          bigint  NOT NULL,
+    PRIMARY KEY (consumer_group_id, id, queue_id)
+) WITH (fillfactor = 70, autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0,
+        vacuum_truncate = off);                     -- see "A full disk" below
 
--- Messages that went to two or more consumer groups, stored once.
+-- The content of messages that went to two or more consumer groups, stored once.
 CREATE TABLE payload (
     queue_id   bigint NOT NULL,
     id         bigint NOT NULL,
@@ -249,7 +344,7 @@ CREATE TABLE payload (
 ) WITH (autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0);
 ALTER TABLE payload ALTER body SET STORAGE EXTERNAL;
 
--- The messages of FIFO queues, in the order of their message groups.
+-- The messages of FIFO queues, ordered within their message groups. The other columns are as in delivery.
 CREATE TABLE fifo_delivery (
     sequence          bigint  NOT NULL,
     visible_at        bigint  NOT NULL,
@@ -263,28 +358,33 @@ CREATE TABLE fifo_delivery (
     source            text,
     attributes        bytea,
     body              bytea   NOT NULL,
-    PRIMARY KEY (consumer_group_id, message_group, sequence)
+    queue_id          bigint  NOT NULL,
+    PRIMARY KEY (consumer_group_id, message_group, sequence, queue_id)
 ) WITH (fillfactor = 80, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 2000,
         autovacuum_vacuum_cost_delay = 0, autovacuum_analyze_scale_factor = 0.5);
 ALTER TABLE fifo_delivery ALTER body SET STORAGE EXTERNAL;
 
--- One row for each message group, which is locked by whoever changes its messages. The version is part of the key, so that
--- the newest one is found quickly although an old snapshot, such as that of a backup, keeps all others alive.
+-- One row for each message group, which a transaction locks before it changes the group's messages. The version is part
+-- of the key, so that the current row is found quickly even while an old snapshot, such as a backup's, keeps all
+-- earlier row versions alive. A ready_at of 9000000000000000000 or more is not a time, but marks the group as empty.
 CREATE TABLE fifo_message_group (
     version           bigint  NOT NULL,             -- grows with every change
-    ready_at          bigint  NOT NULL,             -- when the first message is visible; 9000000000000000000 and more: empty
-    first_sequence    bigint  NOT NULL,             -- no message before it
-    last_sequence     bigint  NOT NULL DEFAULT 0,   -- the highest that a receive has seen; no later message gets a lower one
+    ready_at          bigint  NOT NULL,             -- when the group's first message is visible
+    first_sequence    bigint  NOT NULL,             -- no message of the group has a lower sequence number
+    last_sequence     bigint  NOT NULL DEFAULT 0,   -- the highest that a receive has seen; none is added below it
     consumer_group_id integer NOT NULL,
     message_group     text    NOT NULL COLLATE "C",
-    PRIMARY KEY (consumer_group_id, message_group, version)
+    queue_id          bigint  NOT NULL,
+    PRIMARY KEY (consumer_group_id, message_group, version, queue_id)
 ) WITH (fillfactor = 60, autovacuum_vacuum_threshold = 500, autovacuum_vacuum_scale_factor = 0.05,
         autovacuum_vacuum_cost_delay = 0);
--- Both are partial so that PostgreSQL cannot use them to find a message group by its name, which would read the whole queue.
-CREATE INDEX fifo_message_group_ready ON fifo_message_group (consumer_group_id, ready_at, first_sequence) WHERE ready_at < 9000000000000000000;
-CREATE INDEX fifo_message_group_empty ON fifo_message_group (consumer_group_id, ready_at) WHERE ready_at >= 9000000000000000000;
+-- Both are partial so that PostgreSQL cannot use them to find a group by its name, which would read the whole queue.
+CREATE INDEX fifo_message_group_ready ON fifo_message_group (consumer_group_id, ready_at, first_sequence)
+    WHERE ready_at < 9000000000000000000;
+CREATE INDEX fifo_message_group_empty ON fifo_message_group (consumer_group_id, ready_at)
+    WHERE ready_at >= 9000000000000000000;
 
--- Deduplication IDs of the last minutes. They outlive their messages, but not a purge.
+-- The deduplication IDs that FIFO queues have accepted recently. They outlive their messages, but not a purge.
 CREATE TABLE fifo_deduplication (
     expires_at        bigint  NOT NULL,
     id                bigint  NOT NULL,
@@ -292,68 +392,85 @@ CREATE TABLE fifo_deduplication (
     consumer_group_id integer NOT NULL,
     scope             text    NOT NULL COLLATE "C", -- the message group, or empty for the whole queue
     deduplication     text    NOT NULL COLLATE "C",
-    PRIMARY KEY (consumer_group_id, scope, deduplication)
+    queue_id          bigint  NOT NULL,
+    PRIMARY KEY (consumer_group_id, scope, deduplication, queue_id)
 ) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0);
 CREATE INDEX fifo_deduplication_expiry ON fifo_deduplication (expires_at);
 
--- What receives from FIFO queues got that can be repeated with the same attempt ID, on any node.
+-- The results of recent FIFO receives that had an attempt ID, so that any server can repeat them.
 CREATE TABLE receive_attempt (
     expires_at        bigint  NOT NULL,
     consumer_group_id integer NOT NULL,
     attempt_id        text    NOT NULL COLLATE "C",
     receipts          bytea   NOT NULL,             -- in the order of the response
-    PRIMARY KEY (consumer_group_id, attempt_id)
+    queue_id          bigint  NOT NULL,
+    PRIMARY KEY (consumer_group_id, attempt_id, queue_id)
 );
 CREATE INDEX receive_attempt_expiry ON receive_attempt (expires_at);
 
--- Consumer groups that were purged or deleted, whose deliveries are removed in small steps.
-CREATE TABLE discarded_consumer_group (
-    consumer_group_id integer PRIMARY KEY,
-    queue_id          bigint  NOT NULL,
-    since             bigint  NOT NULL
-);
-
--- Messages published to a topic that some subscription has not got yet.
+-- Published messages that still have to be pushed to at least one subscription.
 CREATE TABLE publication (
-    topic_id     bigint NOT NULL,
-    id           bigint NOT NULL,
-    published_at bigint NOT NULL,
-    expires_at   bigint NOT NULL,
+    topic_id     bigint  NOT NULL,
+    id           bigint  NOT NULL,
+    published_at bigint  NOT NULL,
+    expires_at   bigint  NOT NULL,
     tag          text,
-    origin       text   NOT NULL,                   -- URL of the service as the publisher knows it
+    origin       text    NOT NULL,                  -- the server's URL as the publisher called it
     attributes   bytea,
-    body         bytea  NOT NULL,
+    body         bytea   NOT NULL,
+    confirmation boolean NOT NULL DEFAULT false,    -- true for the server's own message about a subscription
     PRIMARY KEY (topic_id, id)
 ) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 2000, autovacuum_vacuum_cost_delay = 0);
 ALTER TABLE publication ALTER body SET STORAGE EXTERNAL;
-CREATE INDEX publication_expiry ON publication (expires_at);
 
--- One row for each subscription that has not got a publication yet.
+-- One row for each publication and each subscription that has not received it yet.
 CREATE TABLE push (
     topic_id        bigint  NOT NULL,
     publication_id  bigint  NOT NULL,
     subscription_id bigint  NOT NULL,
-    due_at          bigint  NOT NULL,               -- or the end of the lease of the node that is trying it
+    due_at          bigint  NOT NULL,               -- the next attempt; during an attempt, the end of its lease
     failures        integer NOT NULL DEFAULT 0,
     PRIMARY KEY (topic_id, publication_id, subscription_id)
 ) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 2000,
         autovacuum_vacuum_cost_delay = 0);
 CREATE INDEX push_due ON push (topic_id, subscription_id, due_at, publication_id);
 
--- When the disk is full, messages can still be received, and queues be purged to free it. Both write to tables that are
--- often empty, and the first row of an empty table needs new disk space. So these tables always keep their first page.
-ALTER TABLE moved_delivery SET (vacuum_truncate = off);
-INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at) VALUES (0, 0, 0, 0);
+-- One row for each FIFO topic with a recent publish. A publish locks the row to get its place in the order.
+CREATE TABLE topic_sequence (
+    topic_id      bigint PRIMARY KEY,
+    last_sequence bigint NOT NULL
+) WITH (fillfactor = 30, autovacuum_vacuum_threshold = 500, autovacuum_vacuum_cost_delay = 0);
+
+-- The deduplication IDs that FIFO topics have accepted recently, with the answer that a duplicate gets.
+CREATE TABLE topic_deduplication (
+    topic_id       bigint NOT NULL,
+    expires_at     bigint NOT NULL,
+    publication_id bigint NOT NULL,
+    sequence       bigint NOT NULL,
+    scope          text   NOT NULL COLLATE "C",     -- the message group, or empty for the whole topic
+    deduplication  text   NOT NULL COLLATE "C",
+    PRIMARY KEY (deduplication, scope, topic_id)
+) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.05, autovacuum_vacuum_cost_delay = 0);
+-- Partial so that PostgreSQL cannot use it to find an ID, which would read all IDs of the topic.
+CREATE INDEX topic_deduplication_expiry ON topic_deduplication (topic_id, expires_at) WHERE expires_at > 0;
+
+-- A full disk: users must still be able to receive messages, and to purge queues to free space. These operations write
+-- to two tables that are often empty, and the first row of an empty table needs a new page. So both tables get a page
+-- now, and vacuum_truncate = off keeps it.
+INSERT INTO moved_delivery (queue_id, consumer_group_id, id, bucket, visible_at) VALUES (0, 0, 0, 0, 0);
 DELETE FROM moved_delivery WHERE consumer_group_id = 0;
-ALTER TABLE discarded_consumer_group SET (vacuum_truncate = off);
 INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since) VALUES (0, 0, 0);
 DELETE FROM discarded_consumer_group WHERE consumer_group_id = 0;
 
--- Rows that belong to no queue. PostgreSQL plans statements by the number of rows that vacuum and ANALYZE have counted. Queues are
--- often empty then, and for an empty table PostgreSQL would read the whole index for each deletion, including the entries of all
--- messages that were deleted since the last vacuum.
-INSERT INTO delivery (consumer_group_id, bucket, visible_at, id, sent_at) SELECT 0, 0, 0, number, 0 FROM generate_series(1, 100) AS number;
-INSERT INTO moved_delivery (consumer_group_id, id, bucket, visible_at) SELECT 0, number, 0, 0 FROM generate_series(1, 100) AS number;
-INSERT INTO fifo_delivery (consumer_group_id, message_group, sequence, visible_at, id, sent_at, body)
-SELECT 0, '', number, 0, number, 0, '' FROM generate_series(1, 100) AS number;
-ANALYZE delivery, moved_delivery, fifo_delivery;
+-- Filler rows for the planner, which belong to no queue. PostgreSQL plans by the row counts from vacuum and ANALYZE,
+-- and queues are often empty when it counts. For an empty table it would scan the whole index for each deletion,
+-- including the entries of all messages that were deleted since the last vacuum.
+INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at)
+SELECT 0, 0, 0, 0, number, 0 FROM generate_series(1, 100) AS number;
+INSERT INTO moved_delivery (queue_id, consumer_group_id, id, bucket, visible_at)
+SELECT 0, 0, number, 0, 0 FROM generate_series(1, 100) AS number;
+INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at, body)
+SELECT 0, 0, '', number, 0, number, 0, '' FROM generate_series(1, 100) AS number;
+INSERT INTO fifo_message_group (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence)
+SELECT 0, 0, number, number, 0, 0 FROM generate_series(1, 100) AS number;
+ANALYZE delivery, moved_delivery, fifo_delivery, fifo_message_group;

@@ -7,8 +7,6 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -18,11 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.Test;
@@ -107,63 +103,6 @@ class SchemaIT {
                 .hasSizeGreaterThan(1);
     }
 
-    /** Existing databases would lack what is added to a script that they have run. Write a new one, and add it here. */
-    @Test
-    void migrationScriptsDoNotChange() throws IOException {
-        Map<String, String> checksums = new TreeMap<>();
-        try (Stream<Path> scripts = Files.list(Path.of("db/migration"))) {
-            for (Path script : scripts.filter(
-                            file -> file.getFileName().toString().startsWith("V"))
-                    .toList()) {
-                CRC32 checksum = new CRC32();
-                checksum.update(Files.readAllBytes(script));
-                checksums.put(script.getFileName().toString(), "%08x".formatted(checksum.getValue()));
-            }
-        }
-        assertThat(checksums)
-                .containsExactlyInAnyOrderEntriesOf(Map.of(
-                        "V1__baseline.sql",
-                        "41b9f70e",
-                        "V2__test_accounts.sql",
-                        "7660044e",
-                        "V3__topic_tags_and_dead_letters.sql",
-                        "285702f9",
-                        "V4__fair_queues.sql",
-                        "d0b5ab61",
-                        "V5__last_receives.sql",
-                        "2ec3cca3",
-                        "V6__distribution_column.sql",
-                        "351d8b9d",
-                        "V7__released_deliveries.sql",
-                        "c1b7d232",
-                        "V8__sns.sql",
-                        "891e9158"));
-    }
-
-    @Test
-    void messagesFromBeforeTheDistributionColumnGetTheIdOfTheirQueue() throws SQLException {
-        FluentConfiguration flyway = flyway("db/migration", target).placeholders(Map.of("citus", "false"));
-        flyway.target("5").load().migrate();
-        execute("""
-                INSERT INTO queue VALUES (7, 'SQS', '', '', 'orders', 'STANDARD', 0, 0, 0, 0, 0, NULL, NULL, 'QUEUE', 'NONE', '{}', '{}',
-                                          now(), now(), 3);
-                INSERT INTO consumer_group VALUES (1, 7, 'primary', NULL, true, NULL, NULL, '{}', '{}', now(), now());
-                INSERT INTO discarded_consumer_group VALUES (2, 8, 0);
-                INSERT INTO snapshot VALUES ('', '', 0, 0, '[{"consumer_groups": [{"consumer_group_id": 3, "queue_id": 9}]}]', '[]', 1);
-                INSERT INTO delivery (consumer_group_id, visible_at, id, sent_at) SELECT number, 0, 0, 0 FROM generate_series(1, 3) AS number
-                """);
-
-        flyway.target("latest").load().migrate();
-
-        assertThat(database.jdbc()
-                        .queryForList(
-                                "SELECT queue_id FROM delivery WHERE consumer_group_id > 0 ORDER BY consumer_group_id",
-                                Long.class))
-                .containsExactly(7L, 8L, 9L);
-        assertThat(database.jdbc().queryForMap("SELECT * FROM active_consumer_group WHERE queue_id > 0"))
-                .isEqualTo(Map.of("queue_id", 7L, "queue_version", 3L, "consumer_group_id", 1));
-    }
-
     @Test
     void serversThatStartTogetherTakeTurns() throws SQLException {
         Executor threads = task -> new Thread(task).start();
@@ -187,17 +126,19 @@ class SchemaIT {
         }
     }
 
-    /** Its only migration has the same version as the baseline. */
+    /** Such a database has a different first migration, and later ones that no longer exist. */
     @Test
     @Slow
     void aDatabaseFromBeforeTheBaselineIsRefusedAndLeftUntouched() throws SQLException {
-        flyway("db/schema-test", target).target("1").load().migrate();
+        migrate("db/schema-test", target);
+        execute("INSERT INTO first DEFAULT VALUES");
         List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");
 
         assertThatThrownBy(() -> TestServer.on(database))
                 .hasStackTraceContaining("Start that version again, or use an empty database.");
 
-        assertThat(tables(database)).containsExactly("first", "flyway_schema_history");
+        assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "second");
+        assertThat(database.jdbc().queryForList("TABLE first")).hasSize(1);
         assertThat(database.jdbc().queryForList("TABLE flyway_schema_history")).isEqualTo(history);
     }
 

@@ -1,0 +1,40 @@
+package dev.polyqueue.platform.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.CRC32;
+import org.junit.jupiter.api.Test;
+
+/** Flyway refuses a database that has run another text of a migration, so any edit would lock users out. */
+class MigrationChecksumsTest {
+
+    private static final Map<String, String> CHECKSUMS = Map.of("V1__baseline.sql", "56fcba62");
+
+    @Test
+    void versionedMigrationsNeverChange() throws IOException {
+        Map<String, String> actual = new TreeMap<>();
+        try (DirectoryStream<Path> scripts = Files.newDirectoryStream(Path.of("db/migration"), "V*")) {
+            for (Path script : scripts) {
+                actual.put(script.getFileName().toString(), checksum(script));
+            }
+        }
+
+        assertThat(actual)
+                .as("Do not edit or delete a migration. Write a new one, and add its checksum to this test")
+                .containsExactlyInAnyOrderEntriesOf(CHECKSUMS);
+    }
+
+    /** Ignores line endings, as Flyway does. */
+    private static String checksum(Path script) throws IOException {
+        CRC32 checksum = new CRC32();
+        Files.readAllLines(script).forEach(line -> checksum.update(line.getBytes(StandardCharsets.UTF_8)));
+        return "%08x".formatted(checksum.getValue());
+    }
+}
