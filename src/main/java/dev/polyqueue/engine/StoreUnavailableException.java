@@ -9,20 +9,24 @@ public final class StoreUnavailableException extends EngineException {
 
     private static final Logger log = LoggerFactory.getLogger(StoreUnavailableException.class);
 
-    /** Logs the cause, which callers treat as an outage. It can be an {@link OutOfMemoryError} that the JDBC driver has wrapped. */
+    /**
+     * Logs the cause, which callers treat as an outage. It can be an {@link OutOfMemoryError} that the JDBC driver has
+     * wrapped.
+     */
     public StoreUnavailableException(Throwable cause) {
         super("the store is unavailable", cause);
         log.debug("The store is unavailable", cause);
     }
 
-    /** The failure of a request that comes too late for a server that is shutting down. */
+    /** The failure of a request that arrives while the server is shutting down. */
     public static StoreUnavailableException stopping() {
         return new StoreUnavailableException(new IllegalStateException("the server is stopping"));
     }
 
     /** The failure of a request for a queue whose Citus worker does not answer. */
     public static StoreUnavailableException unreachable() {
-        return new StoreUnavailableException(new IllegalStateException("the worker with these messages cannot be reached"));
+        return new StoreUnavailableException(
+                new IllegalStateException("the worker with these messages cannot be reached"));
     }
 
     /** The failure of a request that has waited too long for the database. */

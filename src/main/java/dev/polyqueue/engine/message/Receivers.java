@@ -74,7 +74,8 @@ public final class Receivers implements QueueListener {
         clocks.onChange(changed -> all().filter(
                         receivers -> changed.test(receivers.queue().account()))
                 .forEach(ConsumerGroupReceivers::wake));
-        wakeups.onAnnounced(consumerGroupId -> receiversOf(consumerGroupId).forEach(ConsumerGroupReceivers::wake));
+        wakeups.onMessagesAvailable(
+                consumerGroupId -> receiversOf(consumerGroupId).forEach(ConsumerGroupReceivers::wake));
     }
 
     /**
@@ -141,7 +142,7 @@ public final class Receivers implements QueueListener {
 
     /** Wakes the consumer group's receivers on other servers. Must be called after the commit. */
     void notifyOtherServers(int consumerGroupId) {
-        wakeups.announce(consumerGroupId);
+        wakeups.notifyMessagesAvailable(consumerGroupId);
     }
 
     /** Completes when the account's waiting receivers have the messages that are visible now. */

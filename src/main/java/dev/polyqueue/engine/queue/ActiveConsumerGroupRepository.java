@@ -80,7 +80,8 @@ public class ActiveConsumerGroupRepository {
     }
 
     /**
-     * Statements that throw {@link QueueChangedException} if one of the queues is outdated; the transaction must then roll back.
+     * Statements that throw {@link QueueChangedException} if one of the queues is outdated; the transaction must then
+     * roll back.
      */
     public List<BoundStatement> versionChecks(Collection<Queue> queues) {
         return distribution.split(queues, Queue::id).stream()

@@ -2,7 +2,9 @@ package dev.polyqueue.engine.queue;
 
 import java.util.Locale;
 
-/** The API that a request is addressed to. Stored resources have a {@link Provider} instead, which SQS and SNS share. */
+/**
+ * The API that a request is addressed to. Stored resources have a {@link Provider} instead, which SQS and SNS share.
+ */
 public enum Api {
     SQS,
     OCI,

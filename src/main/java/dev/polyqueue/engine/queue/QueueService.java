@@ -63,7 +63,7 @@ public class QueueService {
         this.clocks = clocks;
         this.listeners = List.copyOf(listeners);
         this.wakeups = wakeups;
-        wakeups.onQueuesAnnounced(this::refresh);
+        wakeups.onQueuesChanged(this::refresh);
     }
 
     /** Finds a queue, from the cache if possible. */
@@ -213,7 +213,7 @@ public class QueueService {
     private Optional<QueueEntity> lockForChange(QueueKey key) {
         Transactions.afterCommit(() -> {
             cache.forget(key);
-            wakeups.announceQueues();
+            wakeups.notifyQueuesChanged();
         });
         return repository.findForUpdateByQueueKey(key);
     }
@@ -244,7 +244,7 @@ public class QueueService {
     public void replaced(List<Queue> before, List<Queue> after) {
         Map<QueueKey, Queue> current = after.stream().collect(Collectors.toMap(Queue::key, queue -> queue));
         before.forEach(queue -> cache.forget(queue.key()));
-        wakeups.announceQueues();
+        wakeups.notifyQueuesChanged();
         for (Queue queue : before) {
             Queue now = current.get(queue.key());
             listeners.forEach(listener -> {

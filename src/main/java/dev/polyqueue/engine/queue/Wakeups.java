@@ -15,14 +15,14 @@ public interface Wakeups {
      * Tells other servers that a consumer group has messages to receive. Returns immediately; notifications are sent in
      * batches.
      */
-    default void announce(int consumerGroupId) {}
+    default void notifyMessagesAvailable(int consumerGroupId) {}
 
     /** Registers a listener for the IDs of consumer groups in which another server has reported messages. */
-    default void onAnnounced(IntConsumer listener) {}
+    default void onMessagesAvailable(IntConsumer listener) {}
 
     /** Tells other servers that a queue has changed. Returns immediately. */
-    default void announceQueues() {}
+    default void notifyQueuesChanged() {}
 
     /** Registers a listener for queue changes reported by other servers. */
-    default void onQueuesAnnounced(Runnable listener) {}
+    default void onQueuesChanged(Runnable listener) {}
 }

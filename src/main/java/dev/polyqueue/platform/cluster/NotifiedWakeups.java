@@ -58,7 +58,7 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     private final JdbcClient jdbc;
     private final TransactionOperations transactions;
     private final String serverNumber;
-    private final Set<Integer> announced = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> unsent = ConcurrentHashMap.newKeySet();
     private final Semaphore pending = new Semaphore(0);
     private final List<IntConsumer> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> queueListeners = new CopyOnWriteArrayList<>();
@@ -76,24 +76,28 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     }
 
     @Override
-    public void announce(int consumerGroupId) {
-        if (announced.add(consumerGroupId)) {
+    public void notifyMessagesAvailable(int consumerGroupId) {
+        enqueue(consumerGroupId);
+    }
+
+    private void enqueue(int payload) {
+        if (unsent.add(payload)) {
             pending.release();
         }
     }
 
     @Override
-    public void onAnnounced(IntConsumer listener) {
+    public void onMessagesAvailable(IntConsumer listener) {
         listeners.add(listener);
     }
 
     @Override
-    public void announceQueues() {
-        announce(QUEUES);
+    public void notifyQueuesChanged() {
+        enqueue(QUEUES);
     }
 
     @Override
-    public void onQueuesAnnounced(Runnable listener) {
+    public void onQueuesChanged(Runnable listener) {
         queueListeners.add(listener);
     }
 
@@ -147,11 +151,11 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
 
     private List<Integer> take() {
         List<Integer> groups = new ArrayList<>();
-        for (Iterator<Integer> each = announced.iterator(); each.hasNext() && groups.size() < GROUPS_PER_NOTICE; ) {
+        for (Iterator<Integer> each = unsent.iterator(); each.hasNext() && groups.size() < GROUPS_PER_NOTICE; ) {
             groups.add(each.next());
             each.remove();
         }
-        if (!announced.isEmpty()) {
+        if (!unsent.isEmpty()) {
             pending.release();
         }
         return groups;

@@ -21,7 +21,7 @@ class NotifiedWakeupsIT {
         AtomicInteger heard = new AtomicInteger();
         try (NotifiedWakeups one = node(database, 1);
                 NotifiedWakeups other = node(database, 2)) {
-            other.onQueuesAnnounced(() -> {
+            other.onQueuesChanged(() -> {
                 if (calls.incrementAndGet() == 1) {
                     throw new StoreUnavailableException(new IllegalStateException("no database"));
                 }
@@ -29,7 +29,7 @@ class NotifiedWakeupsIT {
             });
 
             await().until(() -> {
-                one.announceQueues();
+                one.notifyQueuesChanged();
                 return heard.get() > 0;
             });
         }
