@@ -1,7 +1,7 @@
 package dev.polyqueue;
 
+import dev.polyqueue.api.aws.AwsKeys;
 import dev.polyqueue.api.aws.sns.provisioning.SnsSection;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.MnsKeys;
@@ -67,7 +67,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         Map<String, Value> elasticMq = ElasticMqConfiguration.apply(context);
         new LoopbackDefault().initialize(context);
         new StartChecks(SETTINGS).initialize(context);
-        new KeysFile(List.of(new SqsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
+        new KeysFile(List.of(new AwsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
         new QueueFiles(List.of(new SqsSection(), new SnsSection(), new OciSection(), new MnsSection()), elasticMq)
                 .initialize(context);
         new LifecycleLog().initialize(context);

@@ -35,6 +35,9 @@ import org.springframework.data.repository.Repository;
 @AnalyzeClasses(packages = "dev.polyqueue", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
+    private static final String SQS = "dev.polyqueue.api.aws.sqs..";
+    private static final String SNS = "dev.polyqueue.api.aws.sns..";
+
     /** From the bottom up. A package belongs to the first layer that matches it. */
     private static final List<String> LAYERS = List.of(
             "cache",
@@ -104,6 +107,30 @@ class ArchitectureTest {
             slices().matching("dev.polyqueue.api.([aws|oci|mns])..").should().notDependOnEachOther();
 
     @ArchTest
+    static final ArchRule SHARED_AWS_CODE_DOES_NOT_DEPEND_ON_SQS_OR_SNS = noClasses()
+            .that(resideInAPackage("dev.polyqueue.api.aws..").and(resideOutsideOfPackages(SQS, SNS)))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(SQS, SNS);
+
+    @ArchTest
+    static final ArchRule SQS_DOES_NOT_DEPEND_ON_SNS = noClasses()
+            .that()
+            .resideInAPackage(SQS)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(SNS);
+
+    @ArchTest
+    static final ArchRule SNS_USES_SQS_ONLY_TO_DELIVER_TO_QUEUES = noClasses()
+            .that()
+            .resideInAPackage(SNS)
+            .should()
+            .dependOnClassesThat(resideInAPackage(SQS)
+                    .and(not(nameMatching(".*\\.(QueueArn|QueueNames|QueueAttribute|SqsServiceSender)"))))
+            .because("code that both APIs need belongs in api.aws");
+
+    @ArchTest
     static final ArchRule OCI_USES_THE_ENGINE_AND_THE_WEB_ONLY = usesTheEngineAndTheWebOnly("dev.polyqueue.api.oci..");
 
     @ArchTest
@@ -150,9 +177,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAPackage("dev.polyqueue..")
                     .and(resideOutsideOfPackages(
-                            "dev.polyqueue.security.keys..",
-                            "dev.polyqueue.engine..",
-                            "dev.polyqueue.platform..")));
+                            "dev.polyqueue.security.keys..", "dev.polyqueue.engine..", "dev.polyqueue.platform..")));
 
     @ArchTest
     static final ArchRule ONLY_THE_READERS_OF_FILES_USE_THE_PARSERS_OF_YAML_AND_HOCON = noClasses()

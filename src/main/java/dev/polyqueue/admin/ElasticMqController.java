@@ -1,6 +1,6 @@
 package dev.polyqueue.admin;
 
-import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
@@ -38,14 +38,14 @@ class ElasticMqController {
     private final QueueService queues;
     private final MessageService messages;
     private final SqsQueueService sqs;
-    private final SqsSettings settings;
+    private final AwsSettings settings;
 
     ElasticMqController(
             LocalStackController localStack,
             QueueService queues,
             MessageService messages,
             SqsQueueService sqs,
-            SqsSettings settings) {
+            AwsSettings settings) {
         this.localStack = localStack;
         this.queues = queues;
         this.messages = messages;

@@ -4,8 +4,8 @@ import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
-import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -58,7 +58,9 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         try {
             return action.get();
         } catch (RuntimeException failure) {
-            throw refusal.isInstance(failure) ? new InvalidRequestException(String.valueOf(failure.getMessage())) : failure;
+            throw refusal.isInstance(failure)
+                    ? new InvalidRequestException(String.valueOf(failure.getMessage()))
+                    : failure;
         }
     }
 

@@ -150,7 +150,8 @@ public final class DeclaredQueues {
 
     private static void throwIfAny(Problems problems) {
         if (problems.count() > 0) {
-            throw new InvalidRequestException("The declared queues cannot be created:\n" + String.join("\n", problems.lines()));
+            throw new InvalidRequestException(
+                    "The declared queues cannot be created:\n" + String.join("\n", problems.lines()));
         }
     }
 }

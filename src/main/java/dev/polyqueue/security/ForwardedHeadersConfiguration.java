@@ -1,9 +1,9 @@
 package dev.polyqueue.security;
 
 import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -12,7 +12,6 @@ import org.springframework.web.filter.ForwardedHeaderFilter;
 
 /** Applies a proxy's forwarded headers to redirects, cookies, Swagger UI, the login throttle and the audit log. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(ProxySettings.class)
 class ForwardedHeadersConfiguration {
 
     /**
@@ -20,7 +19,7 @@ class ForwardedHeadersConfiguration {
      * path as it was signed, and read these headers themselves.
      */
     @Bean
-    FilterRegistrationBean<ForwardedHeaderFilter> serverForwardedHeaderFilter(ProxySettings proxy) {
+    FilterRegistrationBean<ForwardedHeaderFilter> serverForwardedHeaderFilter(PolyqueueSettings settings) {
         ForwardedHeaderFilter filter = new ForwardedHeaderFilter(false) {
             @Override
             protected boolean shouldNotFilter(HttpServletRequest request) {
@@ -31,7 +30,7 @@ class ForwardedHeadersConfiguration {
         FilterRegistrationBean<ForwardedHeaderFilter> registration = new FilterRegistrationBean<>(filter);
         registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 10);
-        registration.setEnabled(proxy.forwardedHeaders());
+        registration.setEnabled(settings.forwardedHeaders());
         return registration;
     }
 }

@@ -58,7 +58,7 @@ class EntryPointIT {
         try (ServerProcess server = ServerProcess.launch(
                 List.of(
                         "docker/docker-entrypoint.sh",
-                        "-Dpolyqueue.sqs.account=123456789012",
+                        "-Dpolyqueue.aws.account=123456789012",
                         "--management.server.port=0"),
                 TestPostgres.newDatabase(),
                 Map.of(
@@ -75,7 +75,7 @@ class EntryPointIT {
                         "SQS_ENDPOINT_STRATEGY",
                         "path",
                         "JAVA_OPTS",
-                        "-Xss1m -Dpolyqueue.sqs.region=eu-west-1"))) {
+                        "-Xss1m -Dpolyqueue.aws.region=eu-west-1"))) {
             await().atMost(Duration.ofMinutes(4))
                     .failFast(() -> !server.isAlive())
                     .until(() -> server.output().contains("3-waits.sh"));

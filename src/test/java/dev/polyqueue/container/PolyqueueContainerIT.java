@@ -28,7 +28,7 @@ class PolyqueueContainerIT {
     @Test
     void theContainerAppliesEnvironmentVariablesAndStopsWhenClosed() throws Exception {
         URI endpoint;
-        try (PolyqueueContainer polyqueue = new PolyqueueContainer().withEnv("POLYQUEUE_SQS_ACCOUNT", "123456789012")) {
+        try (PolyqueueContainer polyqueue = new PolyqueueContainer().withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")) {
             polyqueue.start();
             endpoint = polyqueue.sqsEndpoint();
             assertThat(created(endpoint)).contains("/123456789012/settings");

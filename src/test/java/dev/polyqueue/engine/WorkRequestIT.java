@@ -32,7 +32,15 @@ class WorkRequestIT {
     @Test
     void workRequestsAreFoundByIdAndRetryToken() {
         WorkRequest request = new WorkRequest(
-                "all-" + number, Provider.ALIBABA, "1", "PAINT", owner, Map.of("colour", "réd\n"), retry("t"), 5_000, 9_000);
+                "all-" + number,
+                Provider.ALIBABA,
+                "1",
+                "PAINT",
+                owner,
+                Map.of("colour", "réd\n"),
+                retry("t"),
+                5_000,
+                9_000);
         assertThat(store.add(request)).isTrue();
 
         assertThat(store.find(Provider.ALIBABA, request.id())).contains(request);

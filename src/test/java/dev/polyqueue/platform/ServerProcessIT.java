@@ -107,14 +107,14 @@ class ServerProcessIT {
 
     @Test
     void anUnknownSettingEndsTheStartWithAOneLineError() {
-        Map<String, String> unknown = Map.of("POLYQUEUE_SQS_REGOIN", "x");
+        Map<String, String> unknown = Map.of("POLYQUEUE_AWS_REGOIN", "x");
         try (ServerProcess server = ServerProcess.launch(directory, ServerProcess.freePort(), unknown)) {
             assertThat(server.awaitExit()).isEqualTo(1);
             assertThat(server.logLines())
                     .singleElement()
                     .asString()
-                    .endsWith("Cannot start. Unknown setting POLYQUEUE_SQS_REGOIN (environment variable). "
-                            + "Did you mean POLYQUEUE_SQS_REGION? --help lists all settings.");
+                    .endsWith("Cannot start. Unknown setting POLYQUEUE_AWS_REGOIN (environment variable). "
+                            + "Did you mean POLYQUEUE_AWS_REGION? --help lists all settings.");
         }
     }
 

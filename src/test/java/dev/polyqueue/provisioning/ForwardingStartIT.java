@@ -115,8 +115,8 @@ class ForwardingStartIT {
         TestServer.on(database).close();
         assertThat(output)
                 .contains("All SQS queues are in elasticmq, and only requests signed for their region find them."
-                        + " To open a region to all clients, set POLYQUEUE_SQS_REGION to it"
-                        + " and POLYQUEUE_SQS_ONE_REGION to true");
+                        + " To open a region to all clients, set POLYQUEUE_AWS_REGION to it"
+                        + " and POLYQUEUE_AWS_ONE_REGION to true");
     }
 
     @Test

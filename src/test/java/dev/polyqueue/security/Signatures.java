@@ -48,9 +48,7 @@ final class Signatures {
 
     /** Oracle's signer refuses a body unless the method usually has one. */
     static boolean canSign(Api api, RawRequest request) {
-        return api != Api.OCI
-                || request.body().isEmpty()
-                || request.method().startsWith("P");
+        return api != Api.OCI || request.body().isEmpty() || request.method().startsWith("P");
     }
 
     private static Map<String, String> aws(String service, String key, RawRequest request, URI uri) {

@@ -26,9 +26,9 @@ public enum SharedServer {
 
     /** Verifies the signatures of all APIs, with keys in its settings. */
     SIGNED(() -> List.of(
-            "polyqueue.sqs.keys[0].id=123456789012",
-            "polyqueue.sqs.keys[0].secret=secret",
-            "polyqueue.sqs.forwarded-headers=true",
+            "polyqueue.aws.keys[0].id=123456789012",
+            "polyqueue.aws.keys[0].secret=secret",
+            "polyqueue.forwarded-headers=true",
             "polyqueue.oci.keys[0].id=" + Clients.caller().getKeyId(),
             "polyqueue.oci.keys[0].key=" + Clients.PUBLIC_KEY,
             "polyqueue.mns.keys[0].id=AKID",
@@ -45,7 +45,7 @@ public enum SharedServer {
     /** Has public base URLs, and the opposite of the default in the settings for strictness. */
     STRICT(() -> List.of(
             "polyqueue.sqs.strict=true",
-            "polyqueue.sqs.public-base-url=https://q.example/queues/",
+            "polyqueue.aws.public-base-url=https://q.example/queues/",
             "polyqueue.sns.enforce-queue-policies=true",
             "polyqueue.oci.public-base-url=https://queues.example/oci/",
             "polyqueue.mns.account=42",
@@ -60,9 +60,8 @@ public enum SharedServer {
             "polyqueue.sqs.in-flight-limit=3",
             "polyqueue.sns.filter-timeout=20ms",
             "polyqueue.oci.work-request-delay=1h",
-            "polyqueue.oci.forwarded-headers=true",
+            "polyqueue.forwarded-headers=true",
             "polyqueue.oci.region=sa-saopaulo-1",
-            "polyqueue.mns.forwarded-headers=true",
             "polyqueue.push.hosts=0.0.0.0"));
 
     /** The lock of tests that move the clock of OCI Queue's default account on {@link #LIMITED}. */

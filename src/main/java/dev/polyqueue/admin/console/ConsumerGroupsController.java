@@ -67,7 +67,8 @@ class ConsumerGroupsController {
         if (apis.of(queue) instanceof ConsumerGroupActions actions) {
             return actions;
         }
-        throw new InvalidRequestException("Queues of " + queue.key().provider().queueApi() + " have no consumer groups, only those of OCI");
+        throw new InvalidRequestException(
+                "Queues of " + queue.key().provider().queueApi() + " have no consumer groups, only those of OCI");
     }
 
     /**

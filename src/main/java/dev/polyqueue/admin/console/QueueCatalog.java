@@ -121,12 +121,13 @@ final class QueueCatalog {
             fitting = fitting(reference);
         }
         if (fitting.size() > 1) {
-            throw new InvalidRequestException("There are several queues " + reference.queue() + ". Add api, account or region: "
+            throw new InvalidRequestException("There are several queues " + reference.queue()
+                    + ". Add api, account or region: "
                     + fitting.stream()
                             .limit(5)
                             .map(entry -> entry.queue().key())
-                            .map(key ->
-                                    "api=%s&account=%s&region=%s".formatted(key.provider().queueApi(), key.account(), key.region()))
+                            .map(key -> "api=%s&account=%s&region=%s"
+                                    .formatted(key.provider().queueApi(), key.account(), key.region()))
                             .collect(Collectors.joining(", ")));
         }
         return fitting.stream()

@@ -312,7 +312,8 @@ class QueuesController {
         long toMove = messages.counts(queue, queue.primary()).join().visible();
         return tasks.start(queue, null, null, toMove)
                 .map(RedriveView::of)
-                .orElseThrow(() -> InvalidRequestException.conflict("A redrive of " + entry.name() + " is already running"));
+                .orElseThrow(
+                        () -> InvalidRequestException.conflict("A redrive of " + entry.name() + " is already running"));
     }
 
     /** Stops the redrive if one is running. Messages that were moved stay moved. */

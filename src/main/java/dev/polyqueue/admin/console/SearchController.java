@@ -119,7 +119,8 @@ class SearchController {
             throw new InvalidRequestException("after must be the value of next in an earlier response");
         }
         if (Stream.of("api", "region", "group").anyMatch(parameters::containsKey)) {
-            throw new InvalidRequestException("This searches all queues of an account, so it has no api, region or group");
+            throw new InvalidRequestException(
+                    "This searches all queues of an account, so it has no api, region or group");
         }
         int firstId = Integer.parseInt(cursor.group(1));
         MessagePosition position = cursor.group(2) == null ? null : MessageView.position("after", cursor.group(2));

@@ -1,23 +1,101 @@
 package dev.polyqueue.api.aws;
 
 import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.CallerAddress;
+import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.platform.settings.PublicUrl;
+import dev.polyqueue.security.keys.KeySetting;
+import jakarta.validation.constraints.Pattern;
+import java.net.URI;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/** The settings shared by all AWS services: accounts, regions and the public URL. */
-public interface AwsSettings {
+/**
+ * The settings {@code polyqueue.aws.*}, which SQS and SNS share.
+ *
+ * @param region the region for requests that do not name one
+ * @param oneRegion whether to use that region for all requests, whatever region they are signed for, as ElasticMQ does
+ * @param account the account for callers whose access key ID is not a 12-digit account number
+ * @param publicBaseUrl the base of queue URLs and of the links in SNS messages, such as {@code
+ *     https://queues.example/path}. By default, the address that the request was sent to
+ * @param corsOrigins origins of the web pages that may call SQS and SNS, such as {@code https://app.example}. {@code
+ *     localhost} allows {@code localhost} and {@code 127.0.0.1} on any port, {@code *} allows all, and an empty value
+ *     allows none. Browser requests from other pages get a 403, except from pages at the server's own address
+ * @param keys access keys of callers. If any are set, every request must be signed with one of them
+ */
+@ConfigurationProperties(prefix = AwsSettings.PREFIX, ignoreUnknownFields = false)
+public record AwsSettings(
+        @DefaultValue("us-east-1")
+        @Pattern(regexp = AwsSettings.REGION, message = "must be of letters, digits and hyphens, 63 at most")
+        String region,
 
-    /** The region for requests that do not name one. */
-    String region();
+        @DefaultValue("false") boolean oneRegion,
 
-    /** Whether to use that region for all requests. */
-    boolean oneRegion();
+        @DefaultValue("000000000000") @Pattern(regexp = "[0-9]{12}", message = "must be 12 digits")
+        String account,
 
-    /** The origins of the web pages that may call the server. */
-    List<String> corsOrigins();
+        @Nullable String publicBaseUrl,
+        @DefaultValue("localhost") List<String> corsOrigins,
+        @DefaultValue List<KeySetting> keys) {
 
-    /** The account for an access key that has no configured account. */
-    String accountOf(String keyId);
+    /** The prefix of the names of all these settings. */
+    public static final String PREFIX = "polyqueue.aws";
 
-    /** The URL at which a client reached this server, without a trailing slash. */
-    String urlOf(ApiRequest request);
+    private static final String REGION = "[A-Za-z0-9-]{1,63}";
+
+    /**
+     * A keyword, or scheme, host and port without a trailing slash. Browsers send {@code null} for a page in a local
+     * file.
+     */
+    private static final String ORIGIN = "|\\*|localhost|null|[a-z][a-z0-9+.-]*://[^\\s/?#@,]+";
+
+    /** Rejects a base URL that would lead to unusable queue URLs, origins that no browser sends, and invalid keys. */
+    public AwsSettings {
+        publicBaseUrl = PublicUrl.of("polyqueue.aws.public-base-url", publicBaseUrl);
+        corsOrigins.forEach(AwsSettings::checkOrigin);
+        AwsKeys.of(keys);
+    }
+
+    private static void checkOrigin(String origin) {
+        if (!origin.matches(ORIGIN)) {
+            throw new InvalidSettingException(
+                    "polyqueue.aws.cors-origins must each be like https://app.example, or localhost, or *,"
+                            + " but one is \"" + origin + "\"");
+        }
+    }
+
+    /** Whether the text is a valid account id: 12 digits. */
+    public static boolean isAccount(String text) {
+        if (text.length() != 12) {
+            return false;
+        }
+        for (int i = 0; i < 12; i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The account of a caller whose access key has no other. */
+    public String accountOf(String keyId) {
+        return isAccount(keyId) ? keyId : account;
+    }
+
+    /** Whether the text is a valid region name. */
+    public static boolean isRegion(String text) {
+        return text.matches(REGION);
+    }
+
+    /** The path of the public base URL, which a proxy may leave in the paths of requests. Empty if there is none. */
+    public String pathPrefix() {
+        return publicBaseUrl == null ? "" : URI.create(publicBaseUrl).getRawPath();
+    }
+
+    /** The URL at which a client has reached this server, without a trailing slash. */
+    public String urlOf(ApiRequest request) {
+        return publicBaseUrl != null ? publicBaseUrl : CallerAddress.of(request);
+    }
 }

@@ -14,6 +14,7 @@ public final class Limits {
     public static final int MAX_TAG_KEY_CHARS = 128;
     public static final int MAX_TAG_VALUE_CHARS = 256;
     public static final int MAX_ATTRIBUTE_NAME_BYTES = 256;
+    public static final int MAX_BATCH_ENTRIES = 10;
 
     /**
      * The maximum length of an ARN or key ID that is stored without being looked up. KMS and IAM have the same limit.

@@ -1,7 +1,7 @@
 /**
- * The code shared by the AWS services. {@code @AwsAction} marks a controller method, {@code AwsActionHandlerMapping}
- * finds it, and {@code AwsCaller} identifies its caller. The subpackages hold the wire protocols, signatures, policies
- * and errors.
+ * The code that SQS and SNS share: settings, keys, ARNs, limits and message IDs. {@code @AwsAction} marks a controller
+ * method, {@code AwsActionHandlerMapping} finds it, and {@code AwsCaller} tells it who calls. The subpackages have the
+ * wire protocols, signatures, policies and errors.
  */
 @NullMarked
 package dev.polyqueue.api.aws;

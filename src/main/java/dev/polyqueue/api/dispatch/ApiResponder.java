@@ -127,7 +127,8 @@ public final class ApiResponder {
     private static ObservedRequest observed(ApiCall call, ApiResponse response) {
         String action = Objects.requireNonNullElse(call.action(), "unknown");
         String api = call.api().label();
-        return new ObservedRequest(call.request(), api, action, call.destination(), response.status(), call.elapsedNanos());
+        return new ObservedRequest(
+                call.request(), api, action, call.destination(), response.status(), call.elapsedNanos());
     }
 
     /** The {@code @RestControllerAdvice} of an API. It also handles what fails before a controller method has been chosen. */

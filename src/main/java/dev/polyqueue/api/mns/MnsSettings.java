@@ -16,8 +16,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param region the region for requests whose host does not name one
  * @param publicBaseUrl the base of the URLs in responses, such as {@code https://queues.example/path}. By default, the
  *     address that the request was sent to
- * @param forwardedHeaders whether to build the URLs in responses from the {@code Forwarded} and {@code X-Forwarded-*}
- *     headers. Enable it only behind a proxy that sets them
  * @param keys access keys of callers. If any are set, every request must be signed with one of them, and a
  *     {@code Content-MD5} header must match the body
  * @param clockSkewCheck whether to reject signed requests dated more than 15 minutes from the server's time
@@ -38,7 +36,6 @@ public record MnsSettings(
         String region,
 
         @Nullable String publicBaseUrl,
-        @DefaultValue("false") boolean forwardedHeaders,
         @DefaultValue List<KeySetting> keys,
         @DefaultValue("true") boolean clockSkewCheck,
         @DefaultValue("false") boolean strictRetention,

@@ -16,8 +16,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param region the region in OCIDs. Queues of other regions are not listed
  * @param publicBaseUrl the {@code messagesEndpoint} of queues, such as {@code https://queues.example/path}. By default,
  *     the address that the request was sent to
- * @param forwardedHeaders whether to build {@code messagesEndpoint} from the {@code Forwarded} and
- *     {@code X-Forwarded-*} headers. Enable it only behind a proxy that sets them
  * @param keys public keys of callers. If any are set, every request must be signed with one of them
  * @param workRequestDelay how long work requests take. Set it to let a test observe a work request in progress, or a
  *     queue that is {@code CREATING}, {@code UPDATING} or {@code DELETING}
@@ -29,7 +27,6 @@ public record OciSettings(
         String region,
 
         @Nullable String publicBaseUrl,
-        @DefaultValue("false") boolean forwardedHeaders,
         @DefaultValue List<SigningKeys.Setting> keys,
 
         @DefaultValue("0s") @DurationMin(message = "must not be negative")

@@ -27,7 +27,8 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
 
     /** Locks a topic and its subscriptions against changes until the transaction ends. */
     default Optional<TopicEntity> lock(TopicKey key) {
-        return findForUpdateByProviderAndAccountAndRegionAndName(key.provider(), key.account(), key.region(), key.name());
+        return findForUpdateByProviderAndAccountAndRegionAndName(
+                key.provider(), key.account(), key.region(), key.name());
     }
 
     @Query("""

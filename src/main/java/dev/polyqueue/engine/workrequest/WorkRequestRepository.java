@@ -54,7 +54,8 @@ interface WorkRequestRepository extends JpaRepository<WorkRequestEntity, String>
     int clearTokensAcceptedBefore(Instant before);
 
     @Modifying
-    @Query("delete from WorkRequestEntity where provider = :provider and account = :account and operation in :operations")
+    @Query(
+            "delete from WorkRequestEntity where provider = :provider and account = :account and operation in :operations")
     void deleteOfOperations(Provider provider, String account, List<String> operations);
 
     @Modifying

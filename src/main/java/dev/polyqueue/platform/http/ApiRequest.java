@@ -23,6 +23,7 @@ public final class ApiRequest implements Caller {
 
     private final Exchange exchange;
     private final WebPages pages;
+    private final boolean trustsProxy;
     private final String method;
     private final String contextPath;
     private final String path;
@@ -41,10 +42,11 @@ public final class ApiRequest implements Caller {
     /** Names and values in turn. */
     private final List<String> headers = new ArrayList<>(32);
 
-    ApiRequest(Exchange exchange, WebPages pages) {
+    ApiRequest(Exchange exchange, WebPages pages, boolean trustsProxy) {
         HttpServletRequest request = exchange.request();
         this.exchange = exchange;
         this.pages = pages;
+        this.trustsProxy = trustsProxy;
         this.method = request.getMethod();
         this.contextPath = request.getContextPath();
         this.path = request.getRequestURI();
@@ -185,6 +187,11 @@ public final class ApiRequest implements Caller {
     /** Takes one of the slots for requests to the server's own endpoints; returns false if none is free. */
     public boolean tryTakeServerSlot() {
         return exchange.slots().tryServerRequest(exchange);
+    }
+
+    /** Whether the forwarding headers of a proxy count, as {@code polyqueue.forwarded-headers} says. */
+    boolean trustsProxy() {
+        return trustsProxy;
     }
 
     boolean isSecure() {

@@ -9,26 +9,22 @@ public final class CallerAddress {
 
     /**
      * Returns path and query as the caller wrote and signed them, with the prefix that a proxy says it has removed.
-     *
-     * @param trustProxies whether to trust forwarding headers of proxies
      */
-    public static String target(ApiRequest request, boolean trustProxies) {
-        String prefix = trustProxies ? Forwarded.in(request).prefix() : null;
+    public static String target(ApiRequest request) {
+        String prefix = request.trustsProxy() ? Forwarded.in(request).prefix() : null;
         String path = prefix == null ? request.path() : Forwarded.normalizedPrefix(prefix) + request.path();
         return request.query() == null ? path : path + "?" + request.query();
     }
 
     /**
      * Returns scheme, host and port as the caller wrote them, without a slash at the end.
-     *
-     * @param trustProxies whether to trust forwarding headers of proxies, including a path prefix
      */
-    public static String of(ApiRequest request, boolean trustProxies) {
+    public static String of(ApiRequest request) {
         String host = request.header("Host");
         if (host == null || host.isEmpty()) {
             host = request.localAddress();
         }
-        Forwarded forwarded = trustProxies ? Forwarded.in(request) : Forwarded.NOTHING;
+        Forwarded forwarded = request.trustsProxy() ? Forwarded.in(request) : Forwarded.NOTHING;
         return forwarded.base(request.isSecure() ? "https" : "http", host);
     }
 

@@ -40,14 +40,15 @@ class HttpConfiguration {
     FilterRegistrationBean<Filter> nonBlockingIoFilter(
             ClientLimits limits, PolyqueueSettings settings, AccessControl access, Environment environment) {
         WebPages pages = new WebPages(allowedHosts(settings, environment), access.isSecured());
-        return EarlyFilter.NON_BLOCKING_IO.register(new NonBlockingIoFilter(limits, pages));
+        return EarlyFilter.NON_BLOCKING_IO.register(
+                new NonBlockingIoFilter(limits, pages, settings.forwardedHeaders()));
     }
 
     /** The names in the settings, and those in the public URLs of the APIs. */
     private static AllowedHosts allowedHosts(PolyqueueSettings settings, Environment environment) {
         List<String> names = new ArrayList<>(settings.allowedHosts());
-        for (String api : List.of("sqs", "oci", "mns")) {
-            String url = environment.getProperty("polyqueue." + api + ".public-base-url");
+        for (String name : List.of("aws", "oci", "mns")) {
+            String url = environment.getProperty("polyqueue." + name + ".public-base-url");
             if (url != null) {
                 names.add(url.replaceFirst("^https?://([^/:]+).*", "$1"));
             }
@@ -61,5 +62,4 @@ class HttpConfiguration {
         return builder -> builder.configureMessageConvertersList(
                 converters -> converters.removeIf(FormHttpMessageConverter.class::isInstance));
     }
-
 }

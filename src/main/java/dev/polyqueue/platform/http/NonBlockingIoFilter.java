@@ -20,10 +20,12 @@ final class NonBlockingIoFilter extends HttpFilter {
 
     private final transient ClientLimits limits;
     private final transient WebPages pages;
+    private final boolean trustsProxy;
 
-    NonBlockingIoFilter(ClientLimits limits, WebPages pages) {
+    NonBlockingIoFilter(ClientLimits limits, WebPages pages, boolean trustsProxy) {
         this.limits = limits;
         this.pages = pages;
+        this.trustsProxy = trustsProxy;
     }
 
     @Override
@@ -60,7 +62,7 @@ final class NonBlockingIoFilter extends HttpFilter {
                 new BufferedRequest(exchange.request(), exchange.body().bytes());
         try {
             BufferedResponse response = exchange.begin();
-            new ApiRequest(exchange, pages).attachTo(request);
+            new ApiRequest(exchange, pages, trustsProxy).attachTo(request);
             chain.doFilter(request, response);
         } finally {
             request.endFirstDispatch();

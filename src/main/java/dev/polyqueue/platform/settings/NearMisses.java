@@ -14,7 +14,7 @@ final class NearMisses {
      * Matches names that look like access restrictions. Ignoring one would leave the server open while its operator
      * believes it is protected.
      */
-    private static final Pattern SECURITY = Pattern.compile(PREFIX + "_(((SQS|OCI|MNS)_)?KEY.*"
+    private static final Pattern SECURITY = Pattern.compile(PREFIX + "_(((AWS|SQS|SNS|OCI|MNS)_)?KEY.*"
             + "|(TLS|SSL|OIDC|OAUTH2?|AUTH|AUTHENTICATION|LOGINS?|USERS|CONSOLE_PASSWORD|CONSOLE_USER)(_.*)?)");
 
     /** Words that people add to a name to turn something on or off, as in {@code POLYQUEUE_CONSOLE_ENABLED}. */

@@ -35,6 +35,9 @@ import org.springframework.util.unit.DataSize;
  *     without a dot, the machine's own name, the hosts of public URLs, the clouds' queue endpoints, LocalStack's names,
  *     and names that end in {@code .localhost}, {@code .localdomain}, {@code .local}, {@code .internal}, {@code .svc},
  *     {@code .test} or {@code .home.arpa}. With keys or logins, the check applies only to browsers
+ * @param forwardedHeaders whether to trust the headers {@code X-Forwarded-For}, {@code -Host}, {@code -Port}, {@code
+ *     -Proto} and {@code -Prefix}. The APIs also read {@code Forwarded}. Enable it only behind a proxy that sets or
+ *     removes all of them
  * @param idleTimeout how long a connection may be idle between requests before the server closes it. Keep it above the
  *     idle timeouts of clients and proxies, so that they never send a request on a closing connection
  * @param transferTimeout how long a client may take to send a whole body, or to read a whole response
@@ -61,6 +64,7 @@ public record PolyqueueSettings(
         @DefaultValue("polyqueue-data") String dataDir,
         @DefaultValue("false") boolean ephemeral,
         @DefaultValue List<String> allowedHosts,
+        @DefaultValue("false") boolean forwardedHeaders,
 
         @DefaultValue("75s") @DurationMin(seconds = 1, message = "must be at least 1s")
         Duration idleTimeout,

@@ -41,8 +41,8 @@ public final class Usage {
               --polyqueue.queues=<file>             Creates the queues and topics that a YAML file declares
               --polyqueue.keys-file=<file>          Requires the keys and logins in a YAML file; without keys,
                                                     everyone who can connect may do everything
-              --polyqueue.sqs.region=us-east-1      The region for requests that do not name one
-              --polyqueue.sqs.public-base-url=<url> The base of SQS queue URLs, by default the address that the
+              --polyqueue.aws.region=us-east-1      The region for requests that do not name one
+              --polyqueue.aws.public-base-url=<url> The base of SQS and SNS URLs, by default the address that the
                                                     request was sent to
 
             All settings, as environment variables with their defaults:

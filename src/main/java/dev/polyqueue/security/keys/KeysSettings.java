@@ -1,6 +1,5 @@
 package dev.polyqueue.security.keys;
 
-import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +37,8 @@ public record KeysSettings(@Nullable String keysFile) {
     public static boolean isSecured(Environment environment) {
         return of(environment).keysFile() != null
                 || isAnySetBelow("spring.security.oauth2.client", environment)
-                || Stream.of(Provider.values())
-                        .map(provider -> PREFIX + "." + provider.queueApi().label() + ".keys")
-                        .anyMatch(list -> isAnySetBelow(list, environment));
+                || Stream.of("aws", "oci", "mns")
+                        .anyMatch(name -> isAnySetBelow(PREFIX + "." + name + ".keys", environment));
     }
 
     /** Refuses Spring Boot's default user. Someone who sets it expects a login, and must not get an open server. */

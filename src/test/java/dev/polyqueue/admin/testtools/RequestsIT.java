@@ -119,8 +119,8 @@ class RequestsIT {
     @Slow
     void refusalsBeforeRoutingAndAuthenticationAreListedAndOnlyRealOnesAreLogged() throws Exception {
         try (TestServer server = TestServer.start(
-                        "polyqueue.sqs.keys[0].id=AKID",
-                        "polyqueue.sqs.keys[0].secret=SECRET",
+                        "polyqueue.aws.keys[0].id=AKID",
+                        "polyqueue.aws.keys[0].secret=SECRET",
                         "polyqueue.mns.keys[0].id=AKID",
                         "polyqueue.mns.keys[0].secret=SECRET",
                         "polyqueue.oci.keys[0].id=another/key/00:00",

@@ -44,7 +44,7 @@ class MnsSettingsTest {
     void everySettingHasADefault() {
         assertThat(bind(Map.of("region", "cn-hangzhou")))
                 .isEqualTo(new MnsSettings(
-                        "1234567890123456", "cn-hangzhou", null, false, java.util.List.of(), true, false, true, false));
+                        "1234567890123456", "cn-hangzhou", null, java.util.List.of(), true, false, true, false));
     }
 
     private static MnsSettings bind(Map<String, String> settings) {

@@ -3,7 +3,7 @@ package dev.polyqueue.api.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
-import dev.polyqueue.api.aws.sns.action.SnsActions;
+import dev.polyqueue.api.aws.action.SnsActions;
 import dev.polyqueue.testing.TestServer;
 import org.junit.jupiter.api.Test;
 

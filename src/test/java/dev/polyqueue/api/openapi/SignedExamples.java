@@ -28,8 +28,8 @@ final class SignedExamples {
 
     /** Lets a server know the keys. */
     static final String[] KEYS = {
-        "polyqueue.sqs.keys[0].id=AKID",
-        "polyqueue.sqs.keys[0].secret=SECRET",
+        "polyqueue.aws.keys[0].id=AKID",
+        "polyqueue.aws.keys[0].secret=SECRET",
         "polyqueue.mns.keys[0].id=AKID",
         "polyqueue.mns.keys[0].secret=SECRET",
         "polyqueue.oci.keys[0].id=" + Clients.caller().getKeyId(),

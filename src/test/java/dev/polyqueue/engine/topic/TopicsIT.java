@@ -34,7 +34,10 @@ class TopicsIT {
         assertThat(found.definition()).isEqualTo(TopicFixture.DEFINITION);
         assertThat(topics.create(created.key(), TopicFixture.DEFINITION)).isEmpty();
         assertThat(topics.find(new TopicKey(
-                        Provider.OCI, "111111111111", "topic-test", created.key().name())))
+                        Provider.OCI,
+                        "111111111111",
+                        "topic-test",
+                        created.key().name())))
                 .isEmpty();
     }
 

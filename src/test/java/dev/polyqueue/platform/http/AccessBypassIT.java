@@ -79,7 +79,7 @@ class AccessBypassIT {
     void withKeysNoSpellingAndNoPortLeadsToTheConsoleOrTheTestTools() throws Exception {
         try (ServerProcess server = ServerProcess.start(
                         DataDirectory.fresh(),
-                        Map.of("POLYQUEUE_SQS_KEYS_0_ID", "id", "POLYQUEUE_SQS_KEYS_0_SECRET", "secret"));
+                        Map.of("POLYQUEUE_AWS_KEYS_0_ID", "id", "POLYQUEUE_AWS_KEYS_0_SECRET", "secret"));
                 Client client = new Client(server.url())) {
             assertThat(ProcessSockets.listeningPorts(server.pid()))
                     .contains(client.url.getPort())

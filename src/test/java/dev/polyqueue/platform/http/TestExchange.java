@@ -29,11 +29,17 @@ public final class TestExchange {
     }
 
     public ApiRequest request() {
+        return request(false);
+    }
+
+    /** @param trustsProxy the value of {@code polyqueue.forwarded-headers} */
+    public ApiRequest request(boolean trustsProxy) {
         MemoryBudget budget = new MemoryBudget(MemoryBudget.MIN_BYTES);
         ClientLimits limits = ClientLimits.of(new ConnectionLimits(100), Duration.ofMinutes(1), budget);
         return new ApiRequest(
                 new Exchange(request, new MockHttpServletResponse(), limits),
-                new WebPages(new AllowedHosts(List.of("queues.example")), false));
+                new WebPages(new AllowedHosts(List.of("queues.example")), false),
+                trustsProxy);
     }
 
     public ApiResponse response() {

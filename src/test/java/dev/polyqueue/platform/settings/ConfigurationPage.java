@@ -11,15 +11,20 @@ import java.lang.annotation.Annotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.unit.DataSize;
 
 /**
  * The page that lists all settings. The part between its two marks is generated from the settings records: names, types and
@@ -32,16 +37,28 @@ final class ConfigurationPage {
     private static final String END = "<!-- end of the settings -->";
 
     /** The title of each table, by the prefix of the record. */
-    private static final Map<String, String> TITLES = Map.of(
-            "polyqueue", "The server",
-            "polyqueue.sqs", "Amazon SQS",
-            "polyqueue.sns", "Amazon SNS",
-            "polyqueue.oci", "OCI Queue",
-            "polyqueue.mns", "Alibaba Cloud MNS",
-            "polyqueue.push", "Pushes of topics to HTTP endpoints",
-            "polyqueue.oidc", "OpenID Connect",
-            "polyqueue.metrics", "Metrics",
-            "polyqueue.tracing", "Traces");
+    private static final Map<String, String> TITLES = Map.ofEntries(
+            Map.entry("polyqueue", "The server"),
+            Map.entry("polyqueue.init-scripts", "Init scripts"),
+            Map.entry("polyqueue.aws", "Amazon SQS and SNS"),
+            Map.entry("polyqueue.sqs", "Amazon SQS"),
+            Map.entry("polyqueue.sns", "Amazon SNS"),
+            Map.entry("polyqueue.oci", "OCI Queue"),
+            Map.entry("polyqueue.mns", "Alibaba Cloud MNS"),
+            Map.entry("polyqueue.push", "Pushes of topics to HTTP endpoints"),
+            Map.entry("polyqueue.oidc", "OpenID Connect"),
+            Map.entry("polyqueue.metrics", "Metrics"),
+            Map.entry("polyqueue.tracing", "Traces"));
+
+    private static final Map<Class<?>, String> TYPES = Map.of(
+            Boolean.class, "`true`, `false`",
+            Integer.class, "number",
+            Long.class, "number",
+            Double.class, "number",
+            Duration.class, "time",
+            DataSize.class, "size",
+            Path.class, "text",
+            String.class, "text");
 
     private final List<SettingsRecord> records;
     private final ParameterDescriptions descriptions = new ParameterDescriptions();
@@ -82,11 +99,15 @@ final class ConfigurationPage {
                     .addAll(record.settings().toList());
         }
         return byPrefix.entrySet().stream()
-                .map(entry -> "## " + TITLES.getOrDefault(entry.getKey(), "`" + entry.getKey() + ".*`") + "\n\n"
+                .map(entry -> "## " + title(entry.getKey()) + "\n\n"
                         + "| Setting | Environment variable | Type | Default | Range | Meaning |\n"
                         + "| --- | --- | --- | --- | --- | --- |\n"
                         + entry.getValue().stream().map(this::row).collect(Collectors.joining()) + "\n")
                 .collect(Collectors.joining());
+    }
+
+    private static String title(String prefix) {
+        return Objects.requireNonNull(TITLES.get(prefix), "add a title for " + prefix);
     }
 
     private String row(KnownSetting setting) {
@@ -102,7 +123,7 @@ final class ConfigurationPage {
     }
 
     private static String type(KnownSetting setting) {
-        Class<?> type = setting.type();
+        Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(setting.type());
         if (type.isEnum()) {
             return Stream.of(type.getEnumConstants())
                     .map(constant ->
@@ -112,13 +133,7 @@ final class ConfigurationPage {
         if (setting.kind() != Kind.ONE) {
             return setting.kind() == Kind.LIST ? "list" : "map";
         }
-        if (type == boolean.class) {
-            return "`true`, `false`";
-        }
-        if (type == Duration.class) {
-            return "time";
-        }
-        return type.isPrimitive() ? "number" : "text";
+        return Objects.requireNonNull(TYPES.get(type), "add a name for the type of " + setting.key());
     }
 
     private static String range(KnownSetting setting) {
@@ -136,10 +151,10 @@ final class ConfigurationPage {
             return "at most " + most.value();
         }
         if (constraint instanceof DurationMin least) {
-            return "at least " + text(Duration.ofSeconds(least.seconds()).plusMillis(least.millis()));
+            return "at least " + time(least.days(), least.hours(), least.minutes(), least.seconds(), least.millis());
         }
         if (constraint instanceof DurationMax most) {
-            return "at most " + text(Duration.ofSeconds(most.seconds()).plusMillis(most.millis()));
+            return "at most " + time(most.days(), most.hours(), most.minutes(), most.seconds(), most.millis());
         }
         if (constraint instanceof Pattern pattern) {
             return pattern.message().replaceFirst("^must be (of )?", "");
@@ -147,8 +162,18 @@ final class ConfigurationPage {
         throw new IllegalArgumentException("say here how " + constraint + " reads");
     }
 
-    private static String text(Duration time) {
-        return time.toMillis() % 1000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+    /** Writes a duration in the largest unit that divides it. */
+    private static String time(long days, long hours, long minutes, long seconds, long millis) {
+        Duration time = Duration.ofDays(days)
+                .plusHours(hours)
+                .plusMinutes(minutes)
+                .plusSeconds(seconds)
+                .plusMillis(millis);
+        ChronoUnit unit = Stream.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS)
+                .filter(each -> time.toMillis() % each.getDuration().toMillis() == 0)
+                .findFirst()
+                .orElse(ChronoUnit.MILLIS);
+        return DurationStyle.SIMPLE.print(time, time.isZero() ? ChronoUnit.SECONDS : unit);
     }
 
     private String meaning(KnownSetting setting) {

@@ -44,7 +44,7 @@ class SettingsTest {
         "POLYQUEUE_KEY_FILE, POLYQUEUE_KEYS_FILE",
         "POLYQUEUE_PROT, POLYQUEUE_PORT",
         "POLYQUEUE_QUEUE, POLYQUEUE_QUEUES",
-        "POLYQUEUE_CORS_ORIGINS, POLYQUEUE_SQS_CORS_ORIGINS",
+        "POLYQUEUE_CORS_ORIGINS, POLYQUEUE_AWS_CORS_ORIGINS",
         "POLYQUE_KEYS_FILE, POLYQUEUE_KEYS_FILE",
         "POLY_QUEUE_KEYS_FILE, POLYQUEUE_KEYS_FILE",
         "POLYQEUE_KEYS_FILE, POLYQUEUE_KEYS_FILE",
@@ -84,7 +84,9 @@ class SettingsTest {
             strings = {
                 "POLYQUEUE_KEYS",
                 "POLYQUEUE_KEYS_PATH",
+                "POLYQUEUE_AWS_KEY_ID",
                 "POLYQUEUE_SQS_KEY_ID",
+                "POLYQUEUE_SNS_KEYS_0_ID",
                 "POLYQUEUE_TLS_CERT",
                 "POLYQUEUE_SSL",
                 "POLYQUEUE_AUTHENTICATION",
@@ -102,9 +104,9 @@ class SettingsTest {
     @CsvSource({
         "--polyqueue.foo=1, Unknown setting --polyqueue.foo (argument).",
         "--polyqueue.oci.foo=1, Unknown setting --polyqueue.oci.foo (argument).",
-        "--polyqueue.sqs.regoin=1, Did you mean --polyqueue.sqs.region?",
+        "--polyqueue.aws.regoin=1, Did you mean --polyqueue.aws.region?",
         "--polyqueue.oci.keys[0].foo=1, Unknown setting --polyqueue.oci.keys[0].foo (argument).",
-        "--polyqueue.sqs.region.more=1, Unknown setting --polyqueue.sqs.region.more (argument).",
+        "--polyqueue.aws.region.more=1, Unknown setting --polyqueue.aws.region.more (argument).",
         "--port=1, Did you mean --polyqueue.port?",
         "foo, Unknown argument: foo.",
         "-port=1, Unknown argument: -port=1.",
@@ -113,6 +115,50 @@ class SettingsTest {
         assertThatThrownBy(() -> SETTINGS.check(arguments(argument)))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POLYQUEUE_SQS_REGION, POLYQUEUE_AWS_REGION",
+        "POLYQUEUE_SQS_ONE_REGION, POLYQUEUE_AWS_ONE_REGION",
+        "POLYQUEUE_SQS_ONEREGION, POLYQUEUE_AWS_ONE_REGION",
+        "polyqueue_sqs_account, POLYQUEUE_AWS_ACCOUNT",
+        "POLYQUEUE_SQS_KEYS_0_ID, POLYQUEUE_AWS_KEYS_0_ID",
+        "POLYQUEUE_SQS_KEYS_12_SECRET, POLYQUEUE_AWS_KEYS_12_SECRET",
+        "POLYQUEUE_SQS_PUBLIC_BASE_URL, POLYQUEUE_AWS_PUBLIC_BASE_URL",
+        "POLYQUEUE_SQS_CORS_ORIGINS, POLYQUEUE_AWS_CORS_ORIGINS",
+        "POLYQUEUE_SQS_CORSORIGINS_1, POLYQUEUE_AWS_CORS_ORIGINS_1",
+        "POLYQUEUE_SQS_FORWARDED_HEADERS, POLYQUEUE_FORWARDED_HEADERS",
+        "POLYQUEUE_OCI_FORWARDED_HEADERS, POLYQUEUE_FORWARDED_HEADERS",
+        "POLYQUEUE_MNS_FORWARDED_HEADERS, POLYQUEUE_FORWARDED_HEADERS",
+        "polyqueue.sqs.cors-origins, polyqueue.aws.cors-origins", // Docker allows dots
+    })
+    void aRenamedVariableIsRefusedWithItsCurrentName(String former, String current) {
+        assertThatThrownBy(() -> SETTINGS.check(variables(Map.of(former, ""))))
+                .isInstanceOf(InvalidSettingException.class)
+                .hasMessage("The setting %s (environment variable) has been renamed. Use %s instead.", former, current);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "polyqueue.sqs.region, polyqueue.aws.region",
+        "polyqueue.sqs.oneRegion, polyqueue.aws.one-region",
+        "polyqueue.sqs.account, polyqueue.aws.account",
+        "polyqueue.sqs.keys[1].secret, polyqueue.aws.keys[1].secret",
+        "polyqueue.sqs.public_base_url, polyqueue.aws.public-base-url",
+        "polyqueue.sqs.cors-origins[0], polyqueue.aws.cors-origins[0]",
+        "polyqueue.sqs.forwarded-headers, polyqueue.forwarded-headers",
+        "polyqueue.oci.forwarded-headers, polyqueue.forwarded-headers",
+        "polyqueue.mns.forwarded-headers, polyqueue.forwarded-headers",
+    })
+    void aRenamedPropertyIsRefusedWithItsCurrentName(String former, String current) {
+        StandardEnvironment file = empty();
+        file.getPropertySources().addLast(new MapPropertySource("a file", Map.of(former, "x")));
+
+        assertThatThrownBy(() -> SETTINGS.check(file))
+                .hasMessage("The setting %s (a file) has been renamed. Use %s instead.", former, current);
+        assertThatThrownBy(() -> SETTINGS.check(arguments("--" + former + "=x")))
+                .hasMessage("The setting --%s (argument) has been renamed. Use --%s instead.", former, current);
     }
 
     @Test
@@ -161,7 +207,7 @@ class SettingsTest {
     @ValueSource(
             strings = {
                 "--polyqueue.sqs.inFlightLimit=5",
-                "--polyqueue.sqs.cors-origins[1]=http://a",
+                "--polyqueue.aws.cors-origins[1]=http://a",
                 "--polyqueue.database.wait=1s",
                 "--polyqueue.oci.keys[12].id=a",
                 "--server.port=0",
@@ -199,17 +245,17 @@ class SettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "polyqueue.sqs.region, not a region!, 'polyqueue.sqs.region must be of letters, digits and hyphens'",
-        "polyqueue.sqs.cors-origins, foo bar, polyqueue.sqs.cors-origins must each be like https://app.example",
-        "polyqueue.sqs.cors-origins, https://app.example/, polyqueue.sqs.cors-origins must each be like",
-        "polyqueue.sqs.public-base-url, ftp://x, polyqueue.sqs.public-base-url must be a URL such as https://host/path",
+        "polyqueue.aws.region, not a region!, 'polyqueue.aws.region must be of letters, digits and hyphens'",
+        "polyqueue.aws.cors-origins, foo bar, polyqueue.aws.cors-origins must each be like https://app.example",
+        "polyqueue.aws.cors-origins, https://app.example/, polyqueue.aws.cors-origins must each be like",
+        "polyqueue.aws.public-base-url, ftp://x, polyqueue.aws.public-base-url must be a URL such as https://host/path",
         "polyqueue.oci.public-base-url, ftp://x, polyqueue.oci.public-base-url must be a URL such as https://host/path",
         "polyqueue.sqs.in-flight-limit, few, 'polyqueue.sqs.in-flight-limit must be a number, but is \"few\"'",
         "polyqueue.oci.work-request-delay, soon, 'must be a time such as 500ms, 10s or 2m, but is \"soon\"'",
         "polyqueue.history-size, lots, 'polyqueue.history-size must be a size such as 64MB, but is \"lots\"'",
         "polyqueue.database.user, me, 'polyqueue.database.user is set, but polyqueue.database.url is not'",
         "polyqueue.port, 65536, 'polyqueue.port must be at most 65535, but is \"65536\"'",
-        "polyqueue.sqs.account, 12x, polyqueue.sqs.account must be 12 digits",
+        "polyqueue.aws.account, 12x, polyqueue.aws.account must be 12 digits",
         "polyqueue.sqs.in-flight-limit, 0, polyqueue.sqs.in-flight-limit must be at least 1",
         "polyqueue.database.wait, 60, 'polyqueue.database.wait must have a unit, such as 60s or 60ms, but is \"60\"'",
         "polyqueue.mns.keys[1].id, a, 'polyqueue.mns.keys must be numbered from 0 without gaps, but'",
@@ -239,7 +285,7 @@ class SettingsTest {
     void valuesWithinTheirRangesAreAccepted() {
         assertThatCode(() -> SETTINGS.check(arguments(
                         "--polyqueue.port=0",
-                        "--polyqueue.sqs.account=123456789012",
+                        "--polyqueue.aws.account=123456789012",
                         "--polyqueue.push.timeout=20s",
                         "--polyqueue.metrics.queues=10000",
                         "--polyqueue.metrics.refresh=0s")))

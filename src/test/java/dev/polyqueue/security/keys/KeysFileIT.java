@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.ActionCatalog;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
+import dev.polyqueue.api.aws.AwsKeys;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.platform.settings.InvalidSettingException;
@@ -45,7 +45,7 @@ class KeysFileIT {
     @TempDir
     private Path directory;
 
-    private final List<KeyFormat<?>> formats = List.of(new SqsKeys(), new OciKeys(), new MnsKeys());
+    private final List<KeyFormat<?>> formats = List.of(new AwsKeys(), new OciKeys(), new MnsKeys());
     private final KeysFile keysFile = new KeysFile(formats);
     private final GenericApplicationContext context = new GenericApplicationContext();
 
@@ -196,9 +196,10 @@ class KeysFileIT {
 
     @ParameterizedTest
     @CsvSource({
+        "POLYQUEUE_AWS_KEYS_0_ID POLYQUEUE_AWS_KEYS_0_SECRET, true",
         "POLYQUEUE_MNS_KEYS_0_ID POLYQUEUE_MNS_KEYS_0_SECRET, true",
         "SPRING_SECURITY_OAUTH2_CLIENT_REGISTRATION_SSO_CLIENTID, true",
-        "POLYQUEUE_SQS_REGION, false"
+        "POLYQUEUE_AWS_REGION, false"
     })
     void aKeyOfOneApiOrAnOpenIdProviderClosesEveryApi(String variables, boolean secured) {
         Map<String, Object> values = new HashMap<>();

@@ -17,7 +17,7 @@ import org.testcontainers.utility.DockerImageName;
  * }
  * }</pre>
  *
- * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_SQS_ACCOUNT", "123456789012")}. All data is
+ * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")}. All data is
  * lost when the container is stopped.
  */
 public final class PolyqueueContainer extends GenericContainer<PolyqueueContainer> {

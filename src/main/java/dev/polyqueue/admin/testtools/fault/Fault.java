@@ -114,9 +114,7 @@ public final class Fault {
     /** Whether the fault fails only some of the call's batch entries rather than the whole call. */
     boolean isForEntriesOf(ApiCall call) {
         return request.entries() != null
-                && Objects.requireNonNull(apis.get(call.api()))
-                        .partialActions()
-                        .contains(call.action());
+                && Objects.requireNonNull(apis.get(call.api())).partialActions().contains(call.action());
     }
 
     /** How many more requests it will hit; null for a fault with a probability. */

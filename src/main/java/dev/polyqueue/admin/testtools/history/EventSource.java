@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.testtools.history;
 
-import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Subscription;

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings {@code polyqueue.sns.*}. Accounts, regions, keys and the public base URL are those of SQS.
+ * The settings {@code polyqueue.sns.*}. Those shared with SQS are in {@link dev.polyqueue.api.aws.AwsSettings}.
  *
  * @param certificateBaseUrl the base of {@code SigningCertURL} in messages, such as {@code https://sns.example}, for
  *     receivers that accept certificates only from certain hosts. By default, the base of the other links in messages

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.sns;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -18,9 +18,9 @@ public class SnsTopicFinder {
 
     private final TopicService topics;
     private final SnsAccessControl access;
-    private final SqsSettings settings;
+    private final AwsSettings settings;
 
-    SnsTopicFinder(TopicService topics, SnsAccessControl access, SqsSettings settings) {
+    SnsTopicFinder(TopicService topics, SnsAccessControl access, AwsSettings settings) {
         this.topics = topics;
         this.access = access;
         this.settings = settings;

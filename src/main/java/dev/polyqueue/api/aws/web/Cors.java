@@ -14,7 +14,7 @@ import org.springframework.http.HttpMethod;
 
 /**
  * Decides which web pages may call the service: those at the server's own address and those in the setting
- * {@code polyqueue.sqs.cors-origins}, by default pages on the browser's own machine. Requests from other pages are
+ * {@code polyqueue.aws.cors-origins}, by default pages on the browser's own machine. Requests from other pages are
  * refused, because browsers send some requests without a preflight.
  */
 public final class Cors {
@@ -59,7 +59,7 @@ public final class Cors {
     /** The error for a page that is not allowed. */
     public static AwsException refusal(ApiRequest request) {
         String origin = request.header(HttpHeaders.ORIGIN);
-        String hint = origin == null ? "" : ". Pages of " + origin + " are not among polyqueue.sqs.cors-origins";
+        String hint = origin == null ? "" : ". Pages of " + origin + " are not among polyqueue.aws.cors-origins";
         return AwsError.PAGE_NOT_ALLOWED.exception(
                 request.path(), request.webPageRefusal().orElseThrow() + hint);
     }

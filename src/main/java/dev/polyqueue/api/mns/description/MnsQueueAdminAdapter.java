@@ -187,7 +187,8 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter implements TopicActions {
             if (names.contains(name)) {
                 elements.put(name, String.valueOf(value));
             } else if (!name.equals(NAME)) {
-                throw new InvalidRequestException("There is no attribute " + name + ", only " + String.join(", ", names));
+                throw new InvalidRequestException(
+                        "There is no attribute " + name + ", only " + String.join(", ", names));
             }
         });
         return requests.read(elements, type);

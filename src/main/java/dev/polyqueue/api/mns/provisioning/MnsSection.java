@@ -196,7 +196,10 @@ public final class MnsSection implements ApiSection {
             String name = reader.name(Names::checkTopic);
             String account = reader.account(settings, accounts);
             TopicKey key = new TopicKey(
-                    Provider.ALIBABA, account == null ? "" : account, reader.region(settings), name == null ? "" : name);
+                    Provider.ALIBABA,
+                    account == null ? "" : account,
+                    reader.region(settings),
+                    name == null ? "" : name);
             List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
             return problems.count() > before || name == null || account == null
                     ? null

@@ -67,7 +67,7 @@ public abstract class AlibabaCall extends ApiCall {
 
     /** Scheme, host and port as the client wrote them, and the path prefix that a proxy has removed. */
     protected final String address() {
-        return CallerAddress.of(request(), settings.forwardedHeaders());
+        return CallerAddress.of(request());
     }
 
     /**

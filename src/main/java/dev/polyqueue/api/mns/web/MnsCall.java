@@ -91,7 +91,7 @@ final class MnsCall extends AlibabaCall {
         ApiRequest request = request();
         return new SignedRequest(
                 request.method(),
-                CallerAddress.target(request, settings.forwardedHeaders()),
+                CallerAddress.target(request),
                 path.resource(),
                 query,
                 request.headerNames(),

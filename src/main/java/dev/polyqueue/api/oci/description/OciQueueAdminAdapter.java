@@ -236,7 +236,8 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
         try {
             return reader.read(entry, PutMessagesDetailsEntry.class).toMessage(queue.settings());
         } catch (OciException refused) {
-            throw InvalidRequestException.refused(refused.status(), refused.code(), String.valueOf(refused.getMessage()));
+            throw InvalidRequestException.refused(
+                    refused.status(), refused.code(), String.valueOf(refused.getMessage()));
         }
     }
 

@@ -2,7 +2,6 @@ package dev.polyqueue.api.oci.web;
 
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciKeys;
-import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.auth.NotAuthenticatedException;
 import dev.polyqueue.api.oci.auth.SignatureVerifier;
 import dev.polyqueue.api.oci.auth.SignatureVerifier.SignedRequest;
@@ -28,10 +27,8 @@ class OciAuthenticator implements ApiAuthenticator<OciCall> {
 
     private final Keys<PublicKey> keys;
     private final SignatureVerifier verifier;
-    private final OciSettings settings;
 
-    OciAuthenticator(@Qualifier(OciKeys.BEAN) Keys<PublicKey> keys, InstantSource wallClock, OciSettings settings) {
-        this.settings = settings;
+    OciAuthenticator(@Qualifier(OciKeys.BEAN) Keys<PublicKey> keys, InstantSource wallClock) {
         this.keys = keys;
         this.verifier = new SignatureVerifier(keys, wallClock);
     }
@@ -49,7 +46,7 @@ class OciAuthenticator implements ApiAuthenticator<OciCall> {
     @Override
     public Key<?> authenticate(OciCall call) {
         ApiRequest request = call.request();
-        String target = CallerAddress.target(request, settings.forwardedHeaders());
+        String target = CallerAddress.target(request);
         try {
             return verifier.verify(new SignedRequest(request.method(), target, request::header, request.body()));
         } catch (NotAuthenticatedException refused) {

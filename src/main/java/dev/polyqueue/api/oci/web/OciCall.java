@@ -168,7 +168,7 @@ final class OciCall extends ApiCall implements OciCaller {
     public String baseUrl() {
         return settings.publicBaseUrl() != null
                 ? settings.publicBaseUrl()
-                : CallerAddress.of(request(), settings.forwardedHeaders()) + path.prefix();
+                : CallerAddress.of(request()) + path.prefix();
     }
 
     @Override

@@ -10,6 +10,8 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttri
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
 import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.Described;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sns.SnsError;
@@ -20,8 +22,6 @@ import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.api.aws.sns.topic.TopicDefinitions;
 import dev.polyqueue.api.aws.sns.topic.TopicTags;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.api.aws.sqs.console.Described;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Api;
@@ -56,10 +56,10 @@ class SnsTopicActions implements TopicActions {
 
     private final TopicService topics;
     private final PushPolicy pushPolicy;
-    private final SqsSettings settings;
+    private final AwsSettings settings;
     private final Clocks clocks;
 
-    SnsTopicActions(TopicService topics, PushPolicy pushPolicy, SqsSettings settings, Clocks clocks) {
+    SnsTopicActions(TopicService topics, PushPolicy pushPolicy, AwsSettings settings, Clocks clocks) {
         this.topics = topics;
         this.pushPolicy = pushPolicy;
         this.settings = settings;
@@ -194,8 +194,8 @@ class SnsTopicActions implements TopicActions {
     }
 
     private static String arn(Topic topic, String account, String queue) {
-        return QueueArn.of(
-                        new QueueKey(topic.key().provider(), account, topic.key().region(), queue))
+        return QueueArn.of(new QueueKey(
+                        topic.key().provider(), account, topic.key().region(), queue))
                 .toString();
     }
 

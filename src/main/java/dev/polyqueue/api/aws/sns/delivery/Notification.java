@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws.sns.delivery;
 
+import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.api.aws.sns.Timestamps;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.signature.MessageSignature;
 import dev.polyqueue.api.aws.sns.signature.MessageSigner;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
-import dev.polyqueue.api.aws.sqs.message.MessageIds;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Topic;

@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws.sns.delivery;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.api.aws.AwsKeys;
 import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.policy.Requester;
 import dev.polyqueue.api.aws.policy.ResourcePolicy;
 import dev.polyqueue.api.aws.sns.SnsSettings;
 import dev.polyqueue.api.aws.sns.TopicArn;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.engine.queue.Queue;
@@ -40,7 +40,7 @@ class QueueAccess {
             .<Route, Boolean>build()
             .asMap());
 
-    QueueAccess(@Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys, SnsSettings settings) {
+    QueueAccess(@Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys, SnsSettings settings) {
         this.keys = keys;
         this.settings = settings;
     }

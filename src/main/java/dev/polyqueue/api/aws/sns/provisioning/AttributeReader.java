@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
+import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
-import dev.polyqueue.api.aws.sqs.provisioning.Placement;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;

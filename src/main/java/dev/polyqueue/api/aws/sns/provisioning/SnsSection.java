@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -17,7 +17,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Reads the section {@code sns}: topics with attributes, tags and subscriptions, named as in the API. Accounts and regions
- * are those of SQS.
+ * default to those in {@code polyqueue.aws.*}.
  */
 public final class SnsSection implements ApiSection {
 
@@ -31,7 +31,7 @@ public final class SnsSection implements ApiSection {
 
     @Override
     public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
-        SqsSettings settings = Binder.get(environment).bindOrCreate(SqsSettings.PREFIX, SqsSettings.class);
+        AwsSettings settings = Binder.get(environment).bindOrCreate(AwsSettings.PREFIX, AwsSettings.class);
         Map<TopicKey, DeclaredTopic> topics = new LinkedHashMap<>();
         for (Value part : parts) {
             for (Value value : new Section(part, KEY, List.of(TOPICS), problems).items(TOPICS)) {

@@ -8,11 +8,11 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttri
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.REDRIVE_POLICY;
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.ROLE_ARN;
 
+import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
-import dev.polyqueue.api.aws.sqs.provisioning.Placement;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
 import dev.polyqueue.engine.queue.Queue.QueueKind;

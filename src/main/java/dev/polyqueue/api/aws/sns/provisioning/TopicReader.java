@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.topic.TopicDefinitions;
 import dev.polyqueue.api.aws.sns.topic.TopicTags;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.api.aws.sqs.provisioning.Placement;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -66,7 +66,7 @@ final class TopicReader {
     private final Problems problems;
     private final boolean oneRegion;
 
-    private TopicReader(Value value, SqsSettings settings, AccountMapping accounts, Problems problems) {
+    private TopicReader(Value value, AwsSettings settings, AccountMapping accounts, Problems problems) {
         this.section = new Section(value, "an SNS topic", KEYS, problems);
         this.placement = Placement.read(section, settings, accounts);
         this.reader = new AttributeReader(section, placement, problems);
@@ -75,7 +75,7 @@ final class TopicReader {
     }
 
     /** Returns null if the declaration has no valid name, or its account is left out. */
-    static @Nullable DeclaredTopic read(Value value, SqsSettings settings, AccountMapping accounts, Problems problems) {
+    static @Nullable DeclaredTopic read(Value value, AwsSettings settings, AccountMapping accounts, Problems problems) {
         return new TopicReader(value, settings, accounts, problems).read();
     }
 

@@ -1,11 +1,11 @@
 package dev.polyqueue.api.aws.sns.publish;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.Digests;
 import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.delivery.SnsMessage;
-import dev.polyqueue.api.aws.sqs.message.Digests;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.topic.Publication;

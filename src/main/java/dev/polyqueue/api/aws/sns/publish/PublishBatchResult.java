@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sns.publish;
 
-import dev.polyqueue.api.aws.sqs.batch.BatchResultErrorEntry;
+import dev.polyqueue.api.aws.BatchResultErrorEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

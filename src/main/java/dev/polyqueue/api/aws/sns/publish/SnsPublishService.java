@@ -1,6 +1,9 @@
 package dev.polyqueue.api.aws.sns.publish;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.BatchResultErrorEntry;
+import dev.polyqueue.api.aws.Limits;
+import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsSettings;
@@ -9,9 +12,6 @@ import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.delivery.SnsMessage;
 import dev.polyqueue.api.aws.sns.delivery.Subscribers;
 import dev.polyqueue.api.aws.sns.filter.FilterDeadline;
-import dev.polyqueue.api.aws.sqs.batch.Batch;
-import dev.polyqueue.api.aws.sqs.batch.BatchResultErrorEntry;
-import dev.polyqueue.api.aws.sqs.message.MessageIds;
 import dev.polyqueue.engine.topic.DeduplicationId;
 import dev.polyqueue.engine.topic.Published;
 import dev.polyqueue.engine.topic.Publisher;
@@ -106,7 +106,7 @@ class SnsPublishService {
         if (entries.isEmpty()) {
             throw SnsError.EMPTY_BATCH.exception();
         }
-        if (entries.size() > Batch.MAX_ENTRIES) {
+        if (entries.size() > Limits.MAX_BATCH_ENTRIES) {
             throw SnsError.TOO_MANY_ENTRIES.exception();
         }
         for (PublishBatchRequestEntry entry : entries) {

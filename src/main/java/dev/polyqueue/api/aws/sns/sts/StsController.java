@@ -2,8 +2,8 @@ package dev.polyqueue.api.aws.sns.sts;
 
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.action.SnsActions;
 import dev.polyqueue.api.aws.auth.Signer;
-import dev.polyqueue.api.aws.sns.action.SnsActions;
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 

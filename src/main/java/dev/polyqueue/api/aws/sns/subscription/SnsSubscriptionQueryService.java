@@ -112,8 +112,7 @@ class SnsSubscriptionQueryService {
         long lastId = afterId;
         List<TopicSubscription> read;
         do {
-            read = topics.listSubscriptions(
-                    Provider.AWS, caller.region(), OWNER, caller.account(), lastId, limit);
+            read = topics.listSubscriptions(Provider.AWS, caller.region(), OWNER, caller.account(), lastId, limit);
             for (TopicSubscription each : read) {
                 lastId = each.subscription().id();
                 if (finder.exists(each.topic(), each.subscription())

@@ -7,6 +7,7 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatu
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus.UNSUBSCRIBED;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsError;
@@ -16,7 +17,6 @@ import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
@@ -44,7 +44,7 @@ class SnsSubscriptionService {
     private final SnsAccessControl access;
     private final ConfirmationSender confirmations;
     private final PushPolicy pushPolicy;
-    private final SqsSettings settings;
+    private final AwsSettings settings;
     private final Clocks clocks;
 
     SnsSubscriptionService(
@@ -54,7 +54,7 @@ class SnsSubscriptionService {
             SnsAccessControl access,
             ConfirmationSender confirmations,
             PushPolicy pushPolicy,
-            SqsSettings settings,
+            AwsSettings settings,
             Clocks clocks) {
         this.topics = topics;
         this.topicFinder = topicFinder;

@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws.sns.topic;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.policy.PolicyDocument;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsTopicFinder;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.util.List;
@@ -56,7 +56,7 @@ class SnsPermissionService {
                 || !actions.stream().allMatch(action -> GRANTABLE.contains(action.toLowerCase(Locale.ROOT)))) {
             throw SnsError.ACTION_OUT_OF_SCOPE.exception();
         }
-        if (accounts.isEmpty() || !accounts.stream().allMatch(SqsSettings::isAccount)) {
+        if (accounts.isEmpty() || !accounts.stream().allMatch(AwsSettings::isAccount)) {
             throw SnsError.invalidParameter("AWSAccountId");
         }
         topics.change(key, definition -> {

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.sns.web;
 
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sns.SnsSettings;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.dispatch.ApiDetector;
 import dev.polyqueue.engine.queue.Api;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -26,7 +26,7 @@ class SnsApiConfiguration {
      */
     @Bean
     @Order(ApiDetector.SQS_QUERY - 1)
-    ApiDetector snsDetector(SqsSettings settings) {
+    ApiDetector snsDetector(AwsSettings settings) {
         return request -> SnsCall.detect(request, settings);
     }
 }

@@ -1,15 +1,15 @@
 package dev.polyqueue.api.aws.sns.web;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsKeys;
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.action.SnsActions;
 import dev.polyqueue.api.aws.auth.SignatureVerifier;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsTopicFinder;
-import dev.polyqueue.api.aws.sns.action.SnsActions;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.web.ServiceSignals;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
@@ -32,9 +32,9 @@ class SnsAuthenticator implements ApiAuthenticator<SnsCall> {
     private final SnsAccessControl access;
 
     SnsAuthenticator(
-            @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys,
+            @Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys,
             InstantSource wallClock,
-            SqsSettings settings,
+            AwsSettings settings,
             SnsAccessControl access) {
         this.keys = keys;
         this.snsSignatures = new SignatureVerifier(ServiceSignals.SNS, keys, wallClock, settings::urlOf);

@@ -3,6 +3,9 @@ package dev.polyqueue.api.aws.sns.web;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.AwsCall;
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.action.SnsActions;
+import dev.polyqueue.api.aws.action.SqsPermissions;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.Protocol;
@@ -11,9 +14,6 @@ import dev.polyqueue.api.aws.protocol.QueryStyle;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.TopicArn;
-import dev.polyqueue.api.aws.sns.action.SnsActions;
-import dev.polyqueue.api.aws.sqs.SqsPermissions;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.api.aws.web.ServiceSignals;
 import dev.polyqueue.engine.queue.Api;
@@ -52,13 +52,13 @@ final class SnsCall extends AwsCall {
     private final String service;
     private final @Nullable String certificatePath;
 
-    private SnsCall(ApiRequest request, SqsSettings settings, String service, @Nullable String certificatePath) {
+    private SnsCall(ApiRequest request, AwsSettings settings, String service, @Nullable String certificatePath) {
         super(Api.SNS, request, service.equals(ServiceSignals.STS) ? STS_XML : SNS_XML, settings);
         this.service = service;
         this.certificatePath = certificatePath;
     }
 
-    static @Nullable SnsCall detect(ApiRequest request, SqsSettings settings) {
+    static @Nullable SnsCall detect(ApiRequest request, AwsSettings settings) {
         boolean isGet = request.method().equals("GET");
         if (!isGet && !request.method().equals("POST")) {
             return null;
@@ -142,7 +142,7 @@ final class SnsCall extends AwsCall {
                 return SubscriptionArn.parse(arn)
                         .map(SubscriptionArn::topic)
                         .or(() -> TopicArn.parse(arn))
-                        .filter(topic -> SqsSettings.isRegion(topic.region()) && SqsSettings.isAccount(topic.account()))
+                        .filter(topic -> AwsSettings.isRegion(topic.region()) && AwsSettings.isAccount(topic.account()))
                         .orElse(null);
             }
         }

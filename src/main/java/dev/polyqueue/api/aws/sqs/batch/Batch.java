@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.batch;
 
+import dev.polyqueue.api.aws.BatchResultErrorEntry;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
@@ -18,8 +19,6 @@ import java.util.function.Function;
  * an invalid entry ID fails as a whole. So entries are validated here, and not with their request.
  */
 public final class Batch<E extends BatchRequestEntry> {
-
-    public static final int MAX_ENTRIES = 10;
 
     private final List<E> entries;
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.batch;
 
+import dev.polyqueue.api.aws.BatchResultErrorEntry;
 import java.util.List;
 
 /** The successful and the failed entries of a batch. */

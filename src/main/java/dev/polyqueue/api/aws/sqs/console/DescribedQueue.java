@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.console;
 
+import dev.polyqueue.api.aws.Described;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.RedrivePolicy;
 import dev.polyqueue.engine.queue.QueueKey;

@@ -4,13 +4,14 @@ import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.Described;
+import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
 import dev.polyqueue.api.aws.sqs.SqsErrorShape;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
-import dev.polyqueue.api.aws.sqs.message.MessageIds;
 import dev.polyqueue.api.aws.sqs.message.SqsSendService;
 import dev.polyqueue.api.aws.sqs.queue.CreateQueueRequest;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
@@ -56,14 +57,14 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
                 });
     }
 
-    private final SqsSettings settings;
+    private final AwsSettings settings;
     private final SqsQueueService queues;
     private final SqsSendService sender;
     private final SqsValidator validator;
     private final AwsActionHandlerMapping mapping;
 
     SqsQueueAdminAdapter(
-            SqsSettings settings,
+            AwsSettings settings,
             SqsQueueService queues,
             SqsSendService sender,
             SqsValidator validator,

@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs.elasticmq;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.settings.PublicUrl;
 import java.util.HashMap;
@@ -32,9 +32,9 @@ final class ServerSections {
     Map<String, Object> settings(Environment environment) {
         warnOfUnknownKeys();
         warnOfIgnoredSettings();
-        settings.put("polyqueue.sqs.one-region", true); // ElasticMQ uses the region only in ARNs
-        settings.put("polyqueue.sqs.region", valid("aws.region", SqsSettings::isRegion, "letters, digits and hyphens"));
-        settings.put("polyqueue.sqs.account", valid("aws.accountId", SqsSettings::isAccount, "12 digits"));
+        settings.put("polyqueue.aws.one-region", true); // ElasticMQ uses the region only in ARNs
+        settings.put("polyqueue.aws.region", valid("aws.region", AwsSettings::isRegion, "letters, digits and hyphens"));
+        settings.put("polyqueue.aws.account", valid("aws.accountId", AwsSettings::isAccount, "12 digits"));
         settings.put("polyqueue.sqs.auto-create-queues", config.getBoolean("auto-create-queues.enabled"));
         int port = config.getInt("rest-sqs.bind-port");
         settings.put(PORT, port);
@@ -65,7 +65,7 @@ final class ServerSections {
         }
         try {
             PublicUrl.of("node-address", url);
-            settings.put("polyqueue.sqs.public-base-url", url);
+            settings.put("polyqueue.aws.public-base-url", url);
         } catch (InvalidSettingException noUrl) {
             findings.warn(address.getValue("host"), noUrl.getMessage() + "; queue URLs use the host of the request");
         }

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.BatchResultErrorEntry;
 import dev.polyqueue.api.aws.protocol.QueryName;
-import dev.polyqueue.api.aws.sqs.batch.BatchResultErrorEntry;
 import java.util.List;
 
 record DeleteMessageBatchResult(

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.Digests;
 import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;

@@ -1,6 +1,8 @@
 package dev.polyqueue.api.aws.sqs.message;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.polyqueue.api.aws.Digests;
+import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.api.aws.protocol.QueryName;
 import dev.polyqueue.api.aws.protocol.Utf8Bytes;
 import dev.polyqueue.engine.message.Attributes.Attribute;

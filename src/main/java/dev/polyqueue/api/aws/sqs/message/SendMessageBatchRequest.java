@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.protocol.QueryName;
-import dev.polyqueue.api.aws.sqs.batch.Batch;
 import dev.polyqueue.api.aws.sqs.queue.QueueRequest;
 import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.Size;
@@ -12,7 +12,7 @@ record SendMessageBatchRequest(
         @Nullable String queueUrl,
 
         @NotEmpty(message = "EMPTY_BATCH")
-        @Size(max = Batch.MAX_ENTRIES, message = "TOO_MANY_ENTRIES")
+        @Size(max = Limits.MAX_BATCH_ENTRIES, message = "TOO_MANY_ENTRIES")
         @QueryName("SendMessageBatchRequestEntry")
         List<SendMessageBatchRequestEntry> entries)
         implements QueueRequest {}

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sqs.message;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.engine.message.SentMessage;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.message;
 
+import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.queue.Queue;

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws.sqs.permission;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.action.SqsPermissions;
 import dev.polyqueue.api.aws.policy.PolicyDocument;
 import dev.polyqueue.api.aws.sqs.SqsError;
-import dev.polyqueue.api.aws.sqs.SqsPermissions;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.policy.Policy;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
@@ -39,7 +39,7 @@ class SqsPermissionService {
         List<String> accounts = request.accountIds();
         List<String> actions = request.actions();
         checkActions(actions);
-        if (!accounts.stream().allMatch(SqsSettings::isAccount)) {
+        if (!accounts.stream().allMatch(AwsSettings::isAccount)) {
             throw SqsError.PRINCIPALS.exception(accounts);
         }
         queues.change(

@@ -2,11 +2,11 @@ package dev.polyqueue.api.aws.sqs.policy;
 
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
+import dev.polyqueue.api.aws.action.SqsPermissions;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.policy.ResourcePolicy;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.SqsError;
-import dev.polyqueue.api.aws.sqs.SqsPermissions;
 import dev.polyqueue.platform.http.JsonBody;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

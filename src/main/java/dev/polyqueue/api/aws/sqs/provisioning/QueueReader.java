@@ -1,8 +1,9 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.Json;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.policy.InvalidPolicyException;
 import dev.polyqueue.api.aws.sqs.provisioning.DeclaredQueue.Destination;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
@@ -54,7 +55,7 @@ final class QueueReader {
     private final Placement placement;
     private final QueueKey key;
 
-    private QueueReader(Value value, SqsSettings settings, AccountMapping accounts, Problems problems) {
+    private QueueReader(Value value, AwsSettings settings, AccountMapping accounts, Problems problems) {
         this.section = new Section(value, "an SQS queue", KEYS, problems);
         this.problems = problems;
         this.givenName = section.requiredText(NAME);
@@ -73,7 +74,7 @@ final class QueueReader {
     }
 
     /** Returns null if the declaration has no valid queue name, or its account is left out. */
-    static @Nullable DeclaredQueue read(Value value, SqsSettings settings, AccountMapping accounts, Problems problems) {
+    static @Nullable DeclaredQueue read(Value value, AwsSettings settings, AccountMapping accounts, Problems problems) {
         return new QueueReader(value, settings, accounts, problems).read();
     }
 

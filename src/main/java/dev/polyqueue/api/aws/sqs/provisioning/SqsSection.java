@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
@@ -41,7 +41,7 @@ public final class SqsSection implements ApiSection {
 
     @Override
     public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
-        SqsSettings settings = Binder.get(environment).bindOrCreate(SqsSettings.PREFIX, SqsSettings.class);
+        AwsSettings settings = Binder.get(environment).bindOrCreate(AwsSettings.PREFIX, AwsSettings.class);
         Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
         for (Value part : parts) {
             for (Value value : new Section(part, KEY, List.of(QUEUES), problems).items(QUEUES)) {

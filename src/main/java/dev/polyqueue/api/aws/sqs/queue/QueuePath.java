@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.Limits;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
 import dev.polyqueue.engine.queue.QueueKey;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +47,7 @@ public record QueuePath(@Nullable String account, @Nullable String region, Strin
         if (last < 0) {
             return null;
         }
-        if (last == 0 || !SqsSettings.isAccount(parts[last - 1])) {
+        if (last == 0 || !AwsSettings.isAccount(parts[last - 1])) {
             return new QueuePath(null, null, parts[last]);
         }
         boolean hasRegion = last >= 3 && parts[last - 3].equals(BEFORE_REGION);

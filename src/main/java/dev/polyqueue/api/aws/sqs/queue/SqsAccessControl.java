@@ -1,13 +1,13 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.action.SqsPermissions;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.policy.Decision;
 import dev.polyqueue.api.aws.policy.Requester;
 import dev.polyqueue.api.aws.policy.ResourcePolicy;
-import dev.polyqueue.api.aws.sqs.SqsPermissions;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -22,9 +22,9 @@ public class SqsQueueFinder {
     private final QueueCache cache;
     private final SqsAccessControl access;
     private final SqsQueueAutoCreator autoCreator;
-    private final SqsSettings settings;
+    private final AwsSettings settings;
 
-    SqsQueueFinder(QueueCache cache, SqsAccessControl access, SqsQueueAutoCreator autoCreator, SqsSettings settings) {
+    SqsQueueFinder(QueueCache cache, SqsAccessControl access, SqsQueueAutoCreator autoCreator, AwsSettings settings) {
         this.cache = cache;
         this.access = access;
         this.autoCreator = autoCreator;

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
+import dev.polyqueue.api.aws.AwsKeys;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.auth.SigningSecret;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueListing;
@@ -25,12 +25,12 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
-    private final SqsSettings settings;
+    private final AwsSettings settings;
     private final QueueService queues;
     private final Keys<SigningSecret> keys;
 
     UnreachableQueuesWarning(
-            SqsSettings settings, QueueService queues, @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys) {
+            AwsSettings settings, QueueService queues, @Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys) {
         this.settings = settings;
         this.queues = queues;
         this.keys = keys;
@@ -54,21 +54,21 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
         if (settings.oneRegion() && !others.isEmpty()) {
             log.warn(
                     "Clients cannot reach the SQS queues in {}, since all requests use the region {}."
-                            + " To reach them, set POLYQUEUE_SQS_REGION to their region"
-                            + " or POLYQUEUE_SQS_ONE_REGION to false",
+                            + " To reach them, set POLYQUEUE_AWS_REGION to their region"
+                            + " or POLYQUEUE_AWS_ONE_REGION to false",
                     String.join(", ", others),
                     settings.region());
         } else if (!regions.isEmpty() && others.equals(regions)) {
             log.info( // not a warning: most clients sign for the right region
                     "All SQS queues are in {}, and only requests signed for their region find them."
-                            + " To open a region to all clients, set POLYQUEUE_SQS_REGION to it"
-                            + " and POLYQUEUE_SQS_ONE_REGION to true",
+                            + " To open a region to all clients, set POLYQUEUE_AWS_REGION to it"
+                            + " and POLYQUEUE_AWS_ONE_REGION to true",
                     String.join(", ", regions));
         }
         if (!keys.areRequired() && !regions.isEmpty() && regions.stream().allMatch(this::isEmpty)) {
             log.warn(
                     "No SQS queue belongs to the account {}, which clients use unless their access key ID is an account"
-                            + " number. To open the queues of another account to them, set POLYQUEUE_SQS_ACCOUNT",
+                            + " number. To open the queues of another account to them, set POLYQUEUE_AWS_ACCOUNT",
                     settings.account());
         }
     }

@@ -1,9 +1,9 @@
 package dev.polyqueue.api.aws.sqs.web;
 
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.protocol.ErrorFormat;
 import dev.polyqueue.api.aws.protocol.ErrorResponse;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.web.ServiceSignals;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
@@ -17,12 +17,12 @@ final class OtherServiceCall extends SqsCall {
 
     private final String service;
 
-    private OtherServiceCall(ApiRequest request, SqsSettings settings, String service) {
+    private OtherServiceCall(ApiRequest request, AwsSettings settings, String service) {
         super(request, XML, settings, null);
         this.service = service;
     }
 
-    static @Nullable OtherServiceCall detect(ApiRequest request, SqsSettings settings) {
+    static @Nullable OtherServiceCall detect(ApiRequest request, AwsSettings settings) {
         String service = ServiceSignals.otherService(request);
         return service == null ? null : new OtherServiceCall(request, settings, service);
     }

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.dispatch.ApiDetector;
 import dev.polyqueue.engine.queue.Api;
@@ -11,7 +12,7 @@ import org.springframework.core.annotation.Order;
 
 /** The beans that recognize SQS requests and route them to their controller methods. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(SqsSettings.class)
+@EnableConfigurationProperties({AwsSettings.class, SqsSettings.class})
 class SqsApiConfiguration {
 
     @Bean
@@ -21,25 +22,25 @@ class SqsApiConfiguration {
 
     @Bean
     @Order(ApiDetector.OTHER_AWS_SERVICES)
-    ApiDetector otherAwsServicesDetector(SqsSettings settings) {
+    ApiDetector otherAwsServicesDetector(AwsSettings settings) {
         return request -> OtherServiceCall.detect(request, settings);
     }
 
     @Bean
     @Order(ApiDetector.SQS_JSON)
-    ApiDetector sqsJsonDetector(SqsSettings settings) {
+    ApiDetector sqsJsonDetector(AwsSettings settings) {
         return request -> SqsJsonCall.detect(request, settings);
     }
 
     @Bean
     @Order(ApiDetector.SQS_PEEK)
-    ApiDetector sqsPeekDetector(SqsSettings settings) {
+    ApiDetector sqsPeekDetector(AwsSettings settings) {
         return request -> SqsPeekCall.detect(request, settings);
     }
 
     @Bean
     @Order(ApiDetector.SQS_QUERY)
-    ApiDetector sqsQueryDetector(SqsSettings settings) {
+    ApiDetector sqsQueryDetector(AwsSettings settings) {
         return request -> SqsQueryCall.detect(request, settings);
     }
 }

@@ -1,13 +1,13 @@
 package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsKeys;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.auth.SignatureVerifier;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
-import dev.polyqueue.api.aws.sqs.SqsKeys;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.SqsAccessControl;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
@@ -33,9 +33,9 @@ class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
     private final SqsQueueFinder queues;
 
     SqsAuthenticator(
-            @Qualifier(SqsKeys.BEAN) Keys<SigningSecret> keys,
+            @Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys,
             InstantSource wallClock,
-            SqsSettings settings,
+            AwsSettings settings,
             SqsAccessControl access,
             SqsQueueFinder queues) {
         this.keys = keys;

@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.AwsCall;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.JsonProtocol;
 import dev.polyqueue.api.aws.protocol.Protocol;
 import dev.polyqueue.api.aws.protocol.QueryProtocol;
 import dev.polyqueue.api.aws.protocol.QueryStyle;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.RequestBodies;
 import dev.polyqueue.engine.queue.Api;
@@ -23,7 +23,7 @@ abstract sealed class SqsCall extends AwsCall
     private final @Nullable String queuePath;
 
     /** @param queuePath the path of the queue that the request was sent to, or null */
-    SqsCall(ApiRequest request, Protocol protocol, SqsSettings settings, @Nullable String queuePath) {
+    SqsCall(ApiRequest request, Protocol protocol, AwsSettings settings, @Nullable String queuePath) {
         super(Api.SQS, request, protocol, settings);
         this.queuePath = queuePath;
     }

@@ -1,8 +1,8 @@
 package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsError;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.platform.http.ApiRequest;
@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** A request in the JSON protocol, whatever its path (contract section 1.1). */
 final class SqsJsonCall extends SqsCall {
 
-    private SqsJsonCall(ApiRequest request, SqsSettings settings, @Nullable String queuePath) {
+    private SqsJsonCall(ApiRequest request, AwsSettings settings, @Nullable String queuePath) {
         super(request, JSON, settings, queuePath);
     }
 
-    static @Nullable SqsJsonCall detect(ApiRequest request, SqsSettings settings) {
+    static @Nullable SqsJsonCall detect(ApiRequest request, AwsSettings settings) {
         String path = request.path();
         if (!request.method().equals("POST")
                 || !ProtocolSignals.isJson(request)

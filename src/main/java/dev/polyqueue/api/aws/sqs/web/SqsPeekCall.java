@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws.sqs.web;
 
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.protocol.Protocol;
 import dev.polyqueue.api.aws.protocol.QueryJsonProtocol;
 import dev.polyqueue.api.aws.sqs.SqsError;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.Cors;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
@@ -28,12 +28,12 @@ final class SqsPeekCall extends SqsCall {
      */
     private final @Nullable String queuePath;
 
-    private SqsPeekCall(ApiRequest request, SqsSettings settings, @Nullable String queuePath) {
+    private SqsPeekCall(ApiRequest request, AwsSettings settings, @Nullable String queuePath) {
         super(request, protocolOf(request), settings, queuePath);
         this.queuePath = queuePath;
     }
 
-    static @Nullable SqsCall detect(ApiRequest request, SqsSettings settings) {
+    static @Nullable SqsCall detect(ApiRequest request, AwsSettings settings) {
         if (!request.path().startsWith(QueuePath.PEEK_ENDPOINT)) {
             return null;
         }

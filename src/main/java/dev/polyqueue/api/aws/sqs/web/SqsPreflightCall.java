@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sqs.web;
 
-import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** An OPTIONS request, such as a browser's CORS preflight, for the {@link SqsPreflightController}. */
 final class SqsPreflightCall extends SqsCall {
 
-    SqsPreflightCall(ApiRequest request, SqsSettings settings) {
+    SqsPreflightCall(ApiRequest request, AwsSettings settings) {
         super(request, XML, settings, null);
     }
 

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sqs.web;
 
-import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.web.Cors;
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
@@ -17,7 +17,7 @@ class SqsPreflightController {
 
     private final Cors cors;
 
-    SqsPreflightController(SqsSettings settings) {
+    SqsPreflightController(AwsSettings settings) {
         this.cors = new Cors(settings.corsOrigins());
     }
 

@@ -1,11 +1,11 @@
 package dev.polyqueue.api.aws.sqs.web;
 
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.protocol.Protocol;
 import dev.polyqueue.api.aws.protocol.QueryJsonProtocol;
 import dev.polyqueue.api.aws.protocol.QueryProtocol;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.platform.http.ApiRequest;
@@ -28,7 +28,7 @@ final class SqsQueryCall extends SqsCall {
 
     private final boolean onQueueUrl;
 
-    private SqsQueryCall(ApiRequest request, SqsSettings settings, @Nullable QueuePath queue) {
+    private SqsQueryCall(ApiRequest request, AwsSettings settings, @Nullable QueuePath queue) {
         super(
                 request,
                 ProtocolSignals.acceptsJson(request) ? QUERY_JSON : XML,
@@ -37,7 +37,7 @@ final class SqsQueryCall extends SqsCall {
         this.onQueueUrl = hasAccount(queue);
     }
 
-    static @Nullable SqsCall detect(ApiRequest request, SqsSettings settings) {
+    static @Nullable SqsCall detect(ApiRequest request, AwsSettings settings) {
         QueuePath queue = QueuePath.below(settings.pathPrefix(), request.path());
         if (queue != null
                 && !hasAccount(queue)

@@ -131,7 +131,7 @@ final class ManagementCall extends AlibabaCall {
         ApiRequest request = request();
         String address = address();
         String host = address.substring(address.indexOf("://") + "://".length()).split("/", 2)[0];
-        String path = CallerAddress.target(request, settings.forwardedHeaders()).split("\\?", 2)[0];
+        String path = CallerAddress.target(request).split("\\?", 2)[0];
         return new SignedRequest(request.method(), host, path, parameters, request::header, request.body());
     }
 

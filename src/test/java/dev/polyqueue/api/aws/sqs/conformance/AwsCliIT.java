@@ -33,7 +33,7 @@ class AwsCliIT {
     void everyCommandOfTheAwsCliWorks() throws IOException, InterruptedException {
         assumeTrue(works("bash", "-c", "aws --version"), "the AWS CLI is not installed");
         try (TestServer server =
-                TestServer.start("polyqueue.sqs.keys[0].id=123456789012", "polyqueue.sqs.keys[0].secret=secret")) {
+                TestServer.start("polyqueue.aws.keys[0].id=123456789012", "polyqueue.aws.keys[0].secret=secret")) {
             Outcome outcome = run("bash", "scripts/aws-cli.sh", server.url());
 
             assertThat(outcome.exit()).as(outcome.output()).isZero();

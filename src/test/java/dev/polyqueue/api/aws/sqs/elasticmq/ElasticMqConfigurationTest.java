@@ -123,25 +123,25 @@ class ElasticMqConfigurationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            queues {}                                  | polyqueue.sqs.one-region | true |
-            queues {}                                  | polyqueue.sqs.region | elasticmq |
+            queues {}                                  | polyqueue.aws.one-region | true |
+            queues {}                                  | polyqueue.aws.region | elasticmq |
             queues {}                                  | polyqueue.sqs.auto-create-queues | false |
             queues {}                                  | server.address | |
             auto-create-queues.enabled = true          | polyqueue.sqs.auto-create-queues | true |
-            aws.region = eu-west-1                     | polyqueue.sqs.region | eu-west-1 |
-            aws.region = "moon base"                   | polyqueue.sqs.region | elasticmq | aws.region must be
-            aws.regoin = x                             | polyqueue.sqs.region | elasticmq | did you mean "region"?
-            aws.accountId = 000000000001               | polyqueue.sqs.account | 000000000001 |
-            aws.accountId = queue                      | polyqueue.sqs.account | 000000000000 | must be 12 digits
+            aws.region = eu-west-1                     | polyqueue.aws.region | eu-west-1 |
+            aws.region = "moon base"                   | polyqueue.aws.region | elasticmq | aws.region must be
+            aws.regoin = x                             | polyqueue.aws.region | elasticmq | did you mean "region"?
+            aws.accountId = 000000000001               | polyqueue.aws.account | 000000000001 |
+            aws.accountId = queue                      | polyqueue.aws.account | 000000000000 | must be 12 digits
             rest-sqs.bind-port = 4100                  | polyqueue.port | 4100 |
             rest-sqs.bind-hostname = "0.0.0.0"         | server.address | 0.0.0.0 |
-            node-address.host = sqs                    | polyqueue.sqs.public-base-url | http://sqs:9324/ |
-            node-address { port = 1, context-path = a } | polyqueue.sqs.public-base-url | http://localhost:1/a |
-            node-address { protocol = https, host = h } | polyqueue.sqs.public-base-url | https://h:9324/ |
-            node-address.host = "*"                    | polyqueue.sqs.public-base-url | |
-            node-address.host = localhost              | polyqueue.sqs.public-base-url | |
-            node-address.host = "a b"                  | polyqueue.sqs.public-base-url | | use the host of the request
-            node-address.port = 1, generate-node-address = true | polyqueue.sqs.public-base-url | |
+            node-address.host = sqs                    | polyqueue.aws.public-base-url | http://sqs:9324/ |
+            node-address { port = 1, context-path = a } | polyqueue.aws.public-base-url | http://localhost:1/a |
+            node-address { protocol = https, host = h } | polyqueue.aws.public-base-url | https://h:9324/ |
+            node-address.host = "*"                    | polyqueue.aws.public-base-url | |
+            node-address.host = localhost              | polyqueue.aws.public-base-url | |
+            node-address.host = "a b"                  | polyqueue.aws.public-base-url | | use the host of the request
+            node-address.port = 1, generate-node-address = true | polyqueue.aws.public-base-url | |
             rest-sqs.sqs-limits = relaxed              | polyqueue.port | 9324 | limits always apply
             rest-sqs.enabled = false                   | polyqueue.port | 9324 | SQS is always served
             rest-stats { enabled = false }             | polyqueue.port | 9324 | POLYQUEUE_CONSOLE
@@ -162,11 +162,11 @@ class ElasticMqConfigurationTest {
 
     @Test
     void settingsOverrideTheFileAndAnotherPortDisablesItsAddress() throws IOException {
-        environment.withProperty("polyqueue.port", "0").withProperty("polyqueue.sqs.region", "us-east-2");
+        environment.withProperty("polyqueue.port", "0").withProperty("polyqueue.aws.region", "us-east-2");
         start("aws.region = eu-west-1, node-address.host = sqs");
         assertThat(environment.getProperty("polyqueue.port")).isEqualTo("0");
-        assertThat(environment.getProperty("polyqueue.sqs.region")).isEqualTo("us-east-2");
-        assertThat(environment.getProperty("polyqueue.sqs.public-base-url")).isNull();
+        assertThat(environment.getProperty("polyqueue.aws.region")).isEqualTo("us-east-2");
+        assertThat(environment.getProperty("polyqueue.aws.public-base-url")).isNull();
     }
 
     @Test
@@ -186,25 +186,25 @@ class ElasticMqConfigurationTest {
         systemProperties.put("queues.a.delay", "2s");
         systemProperties.put("aws.region", "two");
         assertThat(start().at("/0/DelaySeconds").asString()).isEqualTo("2");
-        assertThat(environment.getProperty("polyqueue.sqs.region")).isEqualTo("two");
+        assertThat(environment.getProperty("polyqueue.aws.region")).isEqualTo("two");
     }
 
     @Test
     void systemPropertiesNeedNoFileButThoseOfTheAwsSdkAreNotEnough() {
         systemProperties.put("aws.region", "two");
         start();
-        assertThat(environment.containsProperty("polyqueue.sqs.region")).isFalse();
+        assertThat(environment.containsProperty("polyqueue.aws.region")).isFalse();
 
         systemProperties.put("node-address.host", "*");
         start();
-        assertThat(environment.getProperty("polyqueue.sqs.region")).isEqualTo("two");
+        assertThat(environment.getProperty("polyqueue.aws.region")).isEqualTo("two");
     }
 
     @Test
     void onlyTheFileOfTheImageMayBeMissing() {
         systemProperties.put("config.file", "/opt/elasticmq.conf");
         start();
-        assertThat(environment.getProperty("polyqueue.sqs.one-region")).isEqualTo("true");
+        assertThat(environment.getProperty("polyqueue.aws.one-region")).isEqualTo("true");
 
         systemProperties.put("config.file", "/none.conf");
         assertThatThrownBy(this::start).hasMessage("config.file is /none.conf, but there is no such file");

@@ -3,8 +3,7 @@ package dev.polyqueue.api.aws.sqs.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.AwsCaller;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.api.aws.sqs.UrlStyle;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.testing.Contract;
@@ -27,18 +26,7 @@ class QueuePathTest {
     }
 
     private static Call call(boolean oneRegion, boolean signed) {
-        SqsSettings settings = new SqsSettings(
-                "eu-west-1",
-                oneRegion,
-                "111111111111",
-                null,
-                UrlStyle.PATH,
-                false,
-                List.of("*"),
-                List.of(),
-                120_000,
-                false,
-                false);
+        AwsSettings settings = new AwsSettings("eu-west-1", oneRegion, "111111111111", null, List.of("*"), List.of());
         return new Call(
                 new SqsQueueFinder(null, null, null, settings),
                 new AwsCaller(null, null, "111111111111", "eu-west-1", signed, signed));

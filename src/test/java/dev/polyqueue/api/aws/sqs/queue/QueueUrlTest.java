@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -95,26 +95,14 @@ class QueueUrlTest {
     @ParameterizedTest
     @ValueSource(strings = {"q.example", "/path", "https://q.example?x", "https://a b", ""})
     void anInvalidPublicBaseUrlIsRefused(String base) {
-        assertThatThrownBy(() -> settings(UrlStyle.PATH, false, base))
-                .hasMessageContaining("polyqueue.sqs.public-base-url");
+        assertThatThrownBy(() -> settings(base)).hasMessageContaining("polyqueue.aws.public-base-url");
     }
 
     private String url(UrlStyle style, boolean forwarded, @Nullable String base) {
-        return QueuePath.url(style, settings(style, forwarded, base).urlOf(exchange.request()), KEY);
+        return QueuePath.url(style, settings(base).urlOf(exchange.request(forwarded)), KEY);
     }
 
-    private static SqsSettings settings(UrlStyle style, boolean forwarded, @Nullable String base) {
-        return new SqsSettings(
-                "us-east-1",
-                false,
-                "000000000000",
-                base,
-                style,
-                forwarded,
-                List.of("*"),
-                List.of(),
-                120_000,
-                false,
-                false);
+    private static AwsSettings settings(@Nullable String base) {
+        return new AwsSettings("us-east-1", false, "000000000000", base, List.of("*"), List.of());
     }
 }

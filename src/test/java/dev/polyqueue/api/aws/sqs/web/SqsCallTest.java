@@ -3,8 +3,7 @@ package dev.polyqueue.api.aws.sqs.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.AwsCaller;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
-import dev.polyqueue.api.aws.sqs.UrlStyle;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.platform.http.TestExchange;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -20,9 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
         evidence = Evidence.OBSERVED)
 class SqsCallTest {
 
-    private static final SqsSettings SETTINGS = settings("us-east-1", "000000000000");
+    private static final AwsSettings SETTINGS = settings("us-east-1", "000000000000");
 
-    private SqsSettings settings = SETTINGS;
+    private AwsSettings settings = SETTINGS;
     private final TestExchange exchange = new TestExchange("POST", "/", 9324);
 
     @Test
@@ -99,24 +98,12 @@ class SqsCallTest {
         authorize("AWS4-HMAC-SHA256 Credential=x/20261130/elasticmq/sqs/aws4_request, SignedHeaders=host, Signature=0");
         assertThat(call().region()).isEqualTo("elasticmq");
 
-        settings = new SqsSettings(
-                "eu-west-1",
-                true,
-                "000000000000",
-                null,
-                UrlStyle.PATH,
-                false,
-                List.of("*"),
-                List.of(),
-                120_000,
-                false,
-                false);
+        settings = new AwsSettings("eu-west-1", true, "000000000000", null, List.of("*"), List.of());
         assertThat(call().region()).isEqualTo("eu-west-1");
     }
 
-    private static SqsSettings settings(String region, String account) {
-        return new SqsSettings(
-                region, false, account, null, UrlStyle.PATH, false, List.of("*"), List.of(), 120_000, false, false);
+    private static AwsSettings settings(String region, String account) {
+        return new AwsSettings(region, false, account, null, List.of("*"), List.of());
     }
 
     private void authorize(String value) {

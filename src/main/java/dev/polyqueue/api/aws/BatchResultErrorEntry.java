@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sqs.batch;
+package dev.polyqueue.api.aws;
 
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.dispatch.ApiError;

@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sqs.message;
+package dev.polyqueue.api.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

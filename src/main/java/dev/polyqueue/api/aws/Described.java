@@ -1,7 +1,6 @@
-package dev.polyqueue.api.aws.sqs.console;
+package dev.polyqueue.api.aws;
 
 import dev.polyqueue.api.aws.protocol.Json;
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.LinkedHashMap;
@@ -22,7 +21,7 @@ public final class Described {
 
     /** @throws InvalidRequestException if the account or the region is not valid in AWS */
     public static void checkOwner(Account owner) {
-        if (!SqsSettings.isAccount(owner.id()) || !SqsSettings.isRegion(owner.region())) {
+        if (!AwsSettings.isAccount(owner.id()) || !AwsSettings.isRegion(owner.region())) {
             throw new InvalidRequestException(
                     "The account must have 12 digits and the region must be like us-east-1, but they are " + owner.id()
                             + " and " + owner.region());

@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sns.action;
+package dev.polyqueue.api.aws.action;
 
 import java.util.Set;
 

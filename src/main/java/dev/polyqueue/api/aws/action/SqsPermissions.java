@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sqs;
+package dev.polyqueue.api.aws.action;
 
 import java.util.Collections;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sqs.message;
+package dev.polyqueue.api.aws;
 
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ public final class Digests {
     private Digests() {}
 
     /** Lower-case hexadecimal MD5. */
-    static String md5(byte[] bytes) {
+    public static String md5(byte[] bytes) {
         return HEX.formatHex(MD5.get().digest(bytes));
     }
 
@@ -30,7 +30,7 @@ public final class Digests {
     }
 
     /** MD5 of the attributes, sorted by the UTF-8 bytes of their names. */
-    static String ofAttributes(List<Attribute> attributes) {
+    public static String ofAttributes(List<Attribute> attributes) {
         byte[][] names = new byte[attributes.size()][];
         Integer[] order = new Integer[names.length];
         for (int i = 0; i < names.length; i++) {

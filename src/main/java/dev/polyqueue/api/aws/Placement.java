@@ -1,6 +1,5 @@
-package dev.polyqueue.api.aws.sqs.provisioning;
+package dev.polyqueue.api.aws;
 
-import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.provisioning.AccountMapping;
 import java.util.Objects;
@@ -20,11 +19,11 @@ public record Placement(String declaredAccount, String account, String region, b
     public static final String REGION = "region";
 
     /** Reads the two keys. Mistakes are added to the problems of the section. */
-    public static Placement read(Section section, SqsSettings settings, AccountMapping accounts) {
-        String declared = section.text(ACCOUNT, settings.account(), SqsSettings::isAccount, "be 12 digits");
+    public static Placement read(Section section, AwsSettings settings, AccountMapping accounts) {
+        String declared = section.text(ACCOUNT, settings.account(), AwsSettings::isAccount, "be 12 digits");
         String mapped = accounts.accountFor(declared, declared.equals(settings.account()));
         String region = section.text(
-                REGION, settings.region(), SqsSettings::isRegion, "consist of letters, digits and hyphens");
+                REGION, settings.region(), AwsSettings::isRegion, "consist of letters, digits and hyphens");
         return new Placement(
                 declared,
                 Objects.requireNonNullElse(mapped, declared),

@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sqs.message;
+package dev.polyqueue.api.aws;
 
 import static dev.polyqueue.engine.message.Attributes.Attribute.bytes;
 import static dev.polyqueue.engine.message.Attributes.Attribute.text;

@@ -1,7 +1,8 @@
-package dev.polyqueue.api.aws.sqs;
+package dev.polyqueue.api.aws;
 
+import dev.polyqueue.api.aws.action.SnsActions;
+import dev.polyqueue.api.aws.action.SqsPermissions;
 import dev.polyqueue.api.aws.auth.SigningSecret;
-import dev.polyqueue.api.aws.sns.action.SnsActions;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.KeyFormat;
@@ -14,8 +15,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** The format of the access keys for SQS and SNS. */
-public final class SqsKeys implements KeyFormat<SigningSecret> {
+public final class AwsKeys implements KeyFormat<SigningSecret> {
 
+    /** Named after the section of the keys file. */
     public static final String BEAN = "sqsKeys";
 
     private static final List<String> ACTIONS = Stream.of(
@@ -30,7 +32,7 @@ public final class SqsKeys implements KeyFormat<SigningSecret> {
 
     /** @throws dev.polyqueue.platform.settings.InvalidSettingException if an entry is incomplete or a duplicate */
     static Map<String, Key<SigningSecret>> of(List<KeySetting> settings) {
-        return KeySetting.read(SqsSettings.PREFIX + ".keys", settings, SigningSecret::new);
+        return KeySetting.read(AwsSettings.PREFIX + ".keys", settings, SigningSecret::new);
     }
 
     @Override
@@ -50,7 +52,7 @@ public final class SqsKeys implements KeyFormat<SigningSecret> {
 
     @Override
     public boolean isAccount(String text) {
-        return SqsSettings.isAccount(text);
+        return AwsSettings.isAccount(text);
     }
 
     @Override
@@ -68,7 +70,7 @@ public final class SqsKeys implements KeyFormat<SigningSecret> {
         return of(settings(environment).keys());
     }
 
-    private static SqsSettings settings(Environment environment) {
-        return Binder.get(environment).bindOrCreate(SqsSettings.PREFIX, SqsSettings.class);
+    private static AwsSettings settings(Environment environment) {
+        return Binder.get(environment).bindOrCreate(AwsSettings.PREFIX, AwsSettings.class);
     }
 }
