@@ -113,13 +113,13 @@ final class FifoClaim {
 
     private List<List<Delivery>> claim(Plan plan) {
         List<FifoKey> keys =
-                keys(plan.deliveriesByReceiver.stream().flatMap(List::stream).toList());
+                keys(plan.headsByReceiver.stream().flatMap(List::stream).toList());
         Map<Long, Delivery> claimed = new HashMap<>();
         pipeline.run(
                 messageGroups.settingHeads(plan.visited),
                 deliveries.claiming(keys, now, hiddenUntil, row -> claimed.put(row.id(), delivery(row))));
         List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
-        plan.deliveriesByReceiver.forEach(forReceiver -> deliveriesByReceiver.add(forReceiver.stream()
+        plan.headsByReceiver.forEach(forReceiver -> deliveriesByReceiver.add(forReceiver.stream()
                 .map(head -> Objects.requireNonNull(claimed.get(head.id())))
                 .toList()));
         return deliveriesByReceiver;
@@ -157,7 +157,7 @@ final class FifoClaim {
     private final class Plan {
 
         /** The messages for each receiver that gets any. */
-        final List<List<Head>> deliveriesByReceiver = new ArrayList<>();
+        final List<List<Head>> headsByReceiver = new ArrayList<>();
 
         final List<Head> expired = new ArrayList<>();
         final List<Head> exhausted = new ArrayList<>();
@@ -177,20 +177,20 @@ final class FifoClaim {
                     .collect(Collectors.groupingBy(head -> head.key().messageGroup()));
             int[] limits = request.limits();
             List<Head> forReceiver = new ArrayList<>();
-            for (int i = 0; i < ready.size() && deliveriesByReceiver.size() < limits.length && !full; i++) {
+            for (int i = 0; i < ready.size() && headsByReceiver.size() < limits.length && !full; i++) {
                 Ready group = ready.get(i);
                 visit(
                         group,
                         byGroup.getOrDefault(group.group().name(), List.of()),
                         forReceiver,
-                        limits[deliveriesByReceiver.size()]);
-                if (forReceiver.size() == limits[deliveriesByReceiver.size()]) {
-                    deliveriesByReceiver.add(forReceiver);
+                        limits[headsByReceiver.size()]);
+                if (forReceiver.size() == limits[headsByReceiver.size()]) {
+                    headsByReceiver.add(forReceiver);
                     forReceiver = new ArrayList<>();
                 }
             }
             if (!forReceiver.isEmpty()) {
-                deliveriesByReceiver.add(forReceiver);
+                headsByReceiver.add(forReceiver);
             }
         }
 

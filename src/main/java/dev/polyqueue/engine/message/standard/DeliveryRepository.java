@@ -85,7 +85,7 @@ public class DeliveryRepository {
      * <pre>{@code
      * SELECT ... FROM delivery
      * WHERE consumer_group_id = ? AND bucket = ? AND visible_at <= now
-     * ORDER BY visible_at, ID LIMIT wanted FOR UPDATE SKIP LOCKED
+     * ORDER BY visible_at, id LIMIT wanted FOR UPDATE SKIP LOCKED
      * }</pre>
      *
      * <p>Two servers cannot both get a message. While this transaction holds the row lock, other claims skip the row.
