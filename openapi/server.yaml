@@ -206,7 +206,7 @@ paths:
         '404':
           description: There is no such queue
           content:
-            application/json:
+            application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
   /_localstack/health:
     get:
@@ -384,7 +384,7 @@ paths:
         '404':
           description: The document does not exist
           content:
-            application/json:
+            application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
 
 components:
@@ -624,8 +624,11 @@ components:
       enum: [sqs.yaml, sns.yaml, oci-queue.yaml, mns.yaml, mns-open.yaml, console.yaml, test-tools.yaml, server.yaml]
     Problem:
       type: object
-      required: [code, message, status]
+      description: An error in the format of RFC 9457
+      required: [code, status, title, detail]
       properties:
         code: {type: string}
-        message: {type: string}
         status: {type: integer}
+        title: {type: string}
+        detail: {type: string}
+        instance: {type: string}

@@ -225,7 +225,7 @@ function resultOf({ status, text }) {
   if (status < 300) return JSON.parse(text || '{}');
   let message = text;
   try {
-    message = JSON.parse(text).message ?? text;
+    message = JSON.parse(text).detail ?? text;
   } catch {
     // not JSON, so probably from a proxy
   }

@@ -419,7 +419,7 @@ class _Connection:
         if status < 300:
             return dict(json.loads(text or "{}"))
         try:
-            message = json.loads(text)["message"]
+            message = json.loads(text)["detail"]
         except (ValueError, KeyError, TypeError):
             message = text
         if status in (408, 409):

@@ -66,7 +66,7 @@ operations:
       '404': {$ref: '#/components/responses/NoSuchQueue'}
       '409':
         description: A redrive of the queue is already running
-        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   stopRedrive:
     parameters: {queue: {example: failed}, account: {example: '000000000000'}}
     responses:
@@ -115,13 +115,13 @@ operations:
       '400': {$ref: '#/components/responses/InvalidRequest'}
       '404':
         description: There is no such queue, or the message is no longer there
-        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   showPastMessage:
     parameters: {id: {example: 5fea7756-0ea4-451a-a703-a558b933e274}, account: {example: '000000000000'}}
     responses:
       '404':
         description: The server does not remember the message, or the test tools are off
-        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   replaceMessage:
     parameters:
       queue: {example: peeked}
@@ -133,7 +133,7 @@ operations:
       '404': {$ref: '#/components/responses/NoSuchQueue'}
       '409':
         description: The other message is no longer as it was, so nothing was sent
-        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   changeMessages:
     parameters: {queue: {example: peeked}, account: {example: '000000000000'}}
     examples:
@@ -169,7 +169,7 @@ operations:
       '404': {$ref: '#/components/responses/NoSuchTask'}
       '409':
         description: Its messages are still being selected, or it was started or stopped before
-        content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+        content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   showTask:
     parameters:
       queue: {example: peeked}
@@ -330,18 +330,24 @@ components:
   responses:
     InvalidRequest:
       description: The request cannot be served as it is. Nothing was changed
-      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NoSuchTopic:
       description: There is no such topic or subscription
-      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NoSuchQueue:
       description: There is no such queue or consumer group
-      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NoSuchTask:
       description: There is no such queue, or it has no such task
-      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   schemas:
-    Error:
+    Problem:
       type: object
-      required: [code, message, status]
-      properties: {code: {type: string}, message: {type: string}, status: {type: integer}}
+      description: An error in the format of RFC 9457
+      required: [code, status, title, detail]
+      properties:
+        code: {type: string, description: Identifies the kind of error for programs}
+        status: {type: integer}
+        title: {type: string}
+        detail: {type: string, description: 'What is wrong, and how to correct it'}
+        instance: {type: string, description: The path of the request}

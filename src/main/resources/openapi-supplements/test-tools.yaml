@@ -149,9 +149,4 @@ components:
   responses:
     InvalidRequest:
       description: The request cannot be served as it is. Nothing was changed
-      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
-  schemas:
-    Error:
-      type: object
-      required: [code, message, status]
-      properties: {code: {type: string}, message: {type: string}, status: {type: integer}}
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}

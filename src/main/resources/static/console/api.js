@@ -55,7 +55,7 @@ export async function request(method, path, parameters = {}, body = undefined) {
   }
   const answer = response.status === 204 ? undefined : await response.json();
   if (!response.ok) {
-    throw Object.assign(new Error(answer.message), { status: response.status });
+    throw Object.assign(new Error(answer.detail), { status: response.status });
   }
   return answer;
 }

@@ -30,7 +30,7 @@ async function submit() {
   if (response.ok) {
     location.replace(`./${location.hash}`);
   } else {
-    problem.textContent = `${(await response.json()).message}.`;
+    problem.textContent = `${(await response.json()).detail}.`;
     form.password.select();
   }
 }

@@ -4,30 +4,32 @@ import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.platform.http.InvalidRequestException;
-import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.platform.http.Problem;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
-import org.springframework.http.MediaType;
+import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.HttpMediaTypeNotSupportedException;
+import org.springframework.web.bind.MethodArgumentNotValidException;
 import org.springframework.web.bind.MissingServletRequestParameterException;
 import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.method.annotation.HandlerMethodValidationException;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.exc.StreamReadException;
-import tools.jackson.databind.exc.InvalidFormatException;
 
-/** Answers requests that the server's own controllers cannot serve with a text that says what is wrong. */
-@RestControllerAdvice("dev.polyqueue.admin")
-public class InvalidRequestAdvice {
+/**
+ * Turns the exceptions of the server's own controllers into {@link Problem}s. Spring's default texts are not used,
+ * because they name Java types and do not say which value is wrong.
+ */
+@RestControllerAdvice(basePackageClasses = InvalidRequestAdvice.class)
+class InvalidRequestAdvice {
 
-    /** Parameters such as {@code account.a} are unknown like others. By default, Spring fails to create what they name. */
+    /** Treats {@code account.a} like any unknown parameter. By default, Spring fails to create the nested object. */
     @InitBinder
     void ignoreNestedParameters(WebDataBinder parameters) {
         parameters.setAutoGrowNestedPaths(false);
@@ -35,74 +37,73 @@ public class InvalidRequestAdvice {
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> handle(InvalidRequestException invalid) {
-        return answer(invalid.status(), invalid.code(), String.valueOf(invalid.getMessage()));
+    ResponseEntity<Problem> handle(InvalidRequestException invalid, HttpServletRequest request) {
+        return invalid.toProblem().toResponse(request.getServletPath());
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> handle(EngineException failure) {
+    ResponseEntity<Problem> handle(EngineException failure, HttpServletRequest request) {
+        return problem(failure).toResponse(request.getServletPath());
+    }
+
+    private static Problem problem(EngineException failure) {
         if (failure instanceof OverloadedException) {
-            return answer(429, "TooManyRequests", "The server is busy. Try again");
+            return Problem.of(429, "TooManyRequests", "The server is busy. Try again");
         }
         return failure instanceof QueueNotFoundException
-                ? answer(404, "NotFound", "The queue was deleted meanwhile")
-                : answer(503, "Unavailable", "The database does not respond at the moment. Try again");
+                ? Problem.of(404, "NotFound", "The queue has just been deleted")
+                : Problem.of(503, "Unavailable", "The database does not respond at the moment. Try again");
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> handle(CompletionException failure) {
+    ResponseEntity<Problem> handle(CompletionException failure, HttpServletRequest request) {
         if (EngineException.causeOf(failure) instanceof EngineException cause) {
-            return handle(cause);
+            return handle(cause, request);
         }
         throw failure;
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> handle(HttpMessageNotReadableException unreadable) {
-        return answer(
-                unreadable.getMostSpecificCause() instanceof JacksonException invalid
-                        ? explanation(invalid)
-                        : "The body must be a JSON object");
+    ResponseEntity<Problem> handle(HttpMessageNotReadableException unreadable, HttpServletRequest request) {
+        return badRequest(
+                unreadable.getCause() instanceof JacksonException invalid
+                        ? InputErrors.ofJson("body", invalid)
+                        : "The body must be a JSON object",
+                request);
     }
 
-    /** Says which value is wrong, without the names of Java types that Jackson has in its messages. */
-    public static String explanation(JacksonException invalid) {
-        String field = invalid.getPath().stream()
-                .map(reference -> String.valueOf(reference.getPropertyName()))
-                .collect(Collectors.joining("."));
-        if (invalid instanceof StreamReadException || invalid instanceof StreamConstraintsException) {
-            return "The body is not valid JSON: " + JsonBody.syntaxError(invalid);
-        }
-        if (field.isEmpty()) {
-            return "The body must be a JSON object";
-        }
-        return invalid instanceof InvalidFormatException value
-                ? "The value of " + field + " is not valid: " + value.getValue()
-                : "The value of " + field + " has the wrong type";
+    @ExceptionHandler(HttpMediaTypeNotSupportedException.class)
+    ResponseEntity<Problem> handleOtherMediaType(HttpServletRequest request) {
+        return badRequest("The body must be JSON, with the header Content-Type: application/json", request);
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> handle(HttpMediaTypeNotSupportedException other) {
-        return answer("The body must be JSON, with the header Content-Type: application/json");
+    ResponseEntity<Problem> handle(MissingServletRequestParameterException missing, HttpServletRequest request) {
+        return badRequest("The parameter " + missing.getParameterName() + " is missing", request);
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> handle(MissingServletRequestParameterException missing) {
-        return answer("The parameter " + missing.getParameterName() + " is missing");
+    ResponseEntity<Problem> handle(MethodArgumentTypeMismatchException mismatch, HttpServletRequest request) {
+        return badRequest(InputErrors.ofConversion(mismatch.getName(), mismatch.getValue(), mismatch.getRequiredType()), request);
     }
 
+    /** Handles the invalid fields of a body or a parameter object. */
     @ExceptionHandler
-    ResponseEntity<Problem> handle(MethodArgumentTypeMismatchException mismatch) {
-        return answer("The parameter " + mismatch.getName() + " is not valid: " + mismatch.getValue());
+    ResponseEntity<Problem> handle(MethodArgumentNotValidException invalid, HttpServletRequest request) {
+        return badRequest(invalid.getFieldErrors().stream().map(InputErrors::ofField), request);
     }
 
-    private static ResponseEntity<Problem> answer(String message) {
-        return answer(400, "InvalidRequest", message);
+    /** Handles the violated constraints of a controller method that has some on its parameters. */
+    @ExceptionHandler
+    ResponseEntity<Problem> handle(HandlerMethodValidationException invalid, HttpServletRequest request) {
+        return badRequest(invalid.getParameterValidationResults().stream().flatMap(InputErrors::ofParameter), request);
     }
 
-    private static ResponseEntity<Problem> answer(int status, String code, String message) {
-        return ResponseEntity.status(status)
-                .contentType(MediaType.APPLICATION_JSON) // also if the request accepts only events
-                .body(new Problem(code, message, status));
+    private ResponseEntity<Problem> badRequest(Stream<String> errors, HttpServletRequest request) {
+        return badRequest(errors.sorted().collect(Collectors.joining(". ")), request);
+    }
+
+    private ResponseEntity<Problem> badRequest(String detail, HttpServletRequest request) {
+        return handle(new InvalidRequestException(detail), request);
     }
 }

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.admin.InvalidRequestAdvice;
+import dev.polyqueue.admin.InputErrors;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Attribute;
@@ -90,7 +90,7 @@ final class MessageSender {
         } catch (StreamReadException | StreamConstraintsException notJson) {
             throw new InvalidRequestException("The line is not valid JSON: " + JsonBody.syntaxError(notJson));
         } catch (JacksonException invalid) {
-            throw new InvalidRequestException(InvalidRequestAdvice.explanation(invalid));
+            throw new InvalidRequestException(InputErrors.ofJson("message", invalid));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.polyqueue.admin.console.ServerProblems.Problem;
+import dev.polyqueue.admin.console.ServerProblems.ServerProblem;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.platform.database.DatabaseStatistics;
@@ -69,7 +69,7 @@ class ServerController {
             String version,
             Instant now,
             Instant started,
-            List<Problem> problems,
+            List<ServerProblem> problems,
             List<NodeView> servers,
             int waitingConsumers,
             List<ExecutorView> executors,

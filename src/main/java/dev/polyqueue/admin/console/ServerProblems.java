@@ -16,7 +16,7 @@ final class ServerProblems {
      * @param about the field of the response that shows it
      * @param text what is wrong, what it leads to and what to do
      */
-    record Problem(String about, String text) {}
+    record ServerProblem(String about, String text) {}
 
     /** A backup may take that long. */
     private static final long MAX_TRANSACTION_SECONDS = 600;
@@ -33,22 +33,22 @@ final class ServerProblems {
      * @param outage why the database stores no messages; null if it does
      * @param now epoch milliseconds
      */
-    static List<Problem> of(
+    static List<ServerProblem> of(
             @Nullable String outage,
             List<ExecutorView> executors,
             @Nullable Transaction oldest,
             List<Table> tables,
             long now) {
-        List<Problem> problems = new ArrayList<>();
+        List<ServerProblem> problems = new ArrayList<>();
         if (outage != null) {
-            problems.add(new Problem("database", outage));
+            problems.add(new ServerProblem("database", outage));
         }
         if (oldest != null && oldest.age(now) > MAX_TRANSACTION_SECONDS) {
-            problems.add(new Problem("oldestTransaction", transaction(oldest, oldest.age(now) / 60)));
+            problems.add(new ServerProblem("oldestTransaction", transaction(oldest, oldest.age(now) / 60)));
         }
         for (Table table : tables) {
             if (table.dead() > Math.max(MAX_DEAD_ROWS, table.live())) {
-                problems.add(new Problem(
+                problems.add(new ServerProblem(
                         "tables",
                         "The table %s has %,d deleted rows, which slow down receives. PostgreSQL removes them if autovacuum is on and no transaction is old"
                                 .formatted(table.name(), table.dead())));
@@ -56,7 +56,7 @@ final class ServerProblems {
         }
         for (ExecutorView executor : executors) {
             if (executor.waiting() > MAX_WAITING_REQUESTS) {
-                problems.add(new Problem(
+                problems.add(new ServerProblem(
                         "executors",
                         "%,d requests wait for %s. The database is slower than the clients: look at its disk and processor"
                                 .formatted(executor.waiting(), executor.name())));

@@ -1,7 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.dispatch.ApiError;
-import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +12,9 @@ public final class Redaction {
 
     /** The longest name that any API allows. */
     public static final int MAX_NAME_LENGTH = 256;
+
+    /** The message of a constraint on the length of a name. */
+    public static final String NAME_TOO_LONG = "must not have more than {max} characters";
 
     private static final int MAX_MESSAGE_LENGTH = 300;
 
@@ -31,13 +33,6 @@ public final class Redaction {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     private Redaction() {}
-
-    /** @throws InvalidRequestException if the field's value is longer than any API allows for a name */
-    public static void checkName(String field, @Nullable String name) {
-        if (name != null && name.length() > MAX_NAME_LENGTH) {
-            throw new InvalidRequestException(field + " must not have more than " + MAX_NAME_LENGTH + " characters");
-        }
-    }
 
     public static @Nullable String name(@Nullable String name) {
         return name == null

@@ -31,11 +31,7 @@ public final class InvalidRequestException extends RuntimeException {
         return new InvalidRequestException(status, code, text);
     }
 
-    public int status() {
-        return status;
-    }
-
-    public String code() {
-        return code;
+    public Problem toProblem() {
+        return Problem.of(status, code, String.valueOf(getMessage()));
     }
 }

@@ -1,40 +1,79 @@
 package dev.polyqueue.platform.http;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.util.UriUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An error of the server's own endpoints, such as {@code {"code":"NotFound","message":"Not Found","status":404}}. The APIs have their
- * own formats.
- *
- * @param code a name for programs
- * @param message what is wrong, and how to correct it
- * @param status the HTTP status, at least 400
+ * An error of the server's own endpoints, in the format of RFC 9457: {@code detail} says what is wrong and how to
+ * correct it. The clouds' APIs have their own error formats.
  */
-public record Problem(String code, String message, int status) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonIgnoreProperties("properties") // subclasses declare their extensions
+@JsonPropertyOrder({"code", "status", "title", "detail"})
+@Schema(requiredProperties = {"code", "status", "title", "detail"})
+public class Problem extends ProblemDetail {
 
     private static final String MALFORMED = "The request is not valid HTTP, or its URL and headers are too long. "
             + "Special characters in a URL must be percent-encoded. Send long parameters in the body";
 
-    public static Problem of(int status, String code, String message) {
-        return new Problem(code, message, status);
+    /** Identifies the kind of error for programs, such as {@code NotFound}. */
+    private final String code;
+
+    protected Problem(int status, String code, String detail) {
+        super(status);
+        this.code = code;
+        setTitle(reasonPhrase(status));
+        setDetail(detail);
     }
 
-    /** For an error of which only the status is known. */
+    /** @param status the HTTP status, at least 400 */
+    public static Problem of(int status, String code, String detail) {
+        return new Problem(status, code, detail);
+    }
+
+    /** Creates the problem for an error of which only the status is known. */
     public static Problem of(int status) {
-        HttpStatus known = HttpStatus.resolve(status);
-        String reason = known == null ? "Error" : known.getReasonPhrase();
+        String reason = reasonPhrase(status);
         return of(status, reason.replaceAll("[^A-Za-z]", ""), status == 400 ? MALFORMED : reason);
     }
 
-    /** Writes status and body, for filters. Controllers throw {@link InvalidRequestException}. */
+    private static String reasonPhrase(int status) {
+        HttpStatus known = HttpStatus.resolve(status);
+        return known == null ? "Error" : known.getReasonPhrase();
+    }
+
+    public String getCode() {
+        return code;
+    }
+
+    /**
+     * Returns the response for a controller or an exception handler, whichever media types the request accepts.
+     *
+     * @param path the decoded path of the request. Spring would use the raw path as {@code instance}, and fail on the
+     *     unencoded characters that this server accepts
+     */
+    public ResponseEntity<Problem> toResponse(String path) {
+        setInstance(URI.create(UriUtils.encodePath(path, StandardCharsets.UTF_8)));
+        return ResponseEntity.status(getStatus()).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(this);
+    }
+
+    /** Writes the status and the body, for filters. Controllers throw {@link InvalidRequestException} instead. */
     public void writeTo(HttpServletResponse response) throws IOException {
         byte[] body = JsonMapper.shared().writeValueAsBytes(this);
-        response.setStatus(status);
-        response.setContentType(MediaType.APPLICATION_JSON_VALUE);
+        response.setStatus(getStatus());
+        response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
     }

@@ -134,7 +134,7 @@ class BulkIT {
         assertThat(ended("counted", task).at("/done").intValue()).isEqualTo(3);
         assertThat(client.get("/counted/messages").at("/messages")).isEmpty();
         assertThat(client.get("/counted").at("/tasks/0/done").intValue()).isEqualTo(3);
-        assertThat(client.post(path + "/start", "{}").at("/message").stringValue())
+        assertThat(client.post(path + "/start", "{}").at("/detail").stringValue())
                 .contains("completed");
     }
 
@@ -165,7 +165,7 @@ class BulkIT {
     void invalidRequestsAreExplainedAndChangeNothing(String path, String body, String text) {
         client.send(client.createQueue("strict"), "a");
 
-        assertThat(client.post("/strict" + path, body).at("/message").stringValue())
+        assertThat(client.post("/strict" + path, body).at("/detail").stringValue())
                 .contains(text);
         assertThat(client.get("/strict/messages").at("/messages")).hasSize(1);
     }

@@ -137,7 +137,7 @@ class SendIT {
         JsonNode refused = client.post("/refusing/messages", message);
 
         assertThat(refused.at("/code").stringValue()).isEqualTo(code);
-        assertThat(refused.at("/message").stringValue()).contains(text);
+        assertThat(refused.at("/detail").stringValue()).contains(text);
         assertThat(client.sqs.receiveMessage(request -> request.queueUrl(queue)).messages())
                 .isEmpty();
     }

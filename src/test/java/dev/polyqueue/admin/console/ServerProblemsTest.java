@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.admin.console.ServerController.ExecutorView;
-import dev.polyqueue.admin.console.ServerProblems.Problem;
+import dev.polyqueue.admin.console.ServerProblems.ServerProblem;
 import dev.polyqueue.platform.database.DatabaseStatistics.Table;
 import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
 import java.util.List;
@@ -37,7 +37,7 @@ class ServerProblemsTest {
 
     @Test
     void eachBadFigureIsReportedWithWhatToDo() {
-        List<Problem> problems = ServerProblems.of(
+        List<ServerProblem> problems = ServerProblems.of(
                 "The database is read-only",
                 List.of(executor(10_000)),
                 transaction(7, 180),
@@ -45,7 +45,7 @@ class ServerProblemsTest {
                 NOW);
 
         assertThat(problems)
-                .extracting(Problem::about)
+                .extracting(ServerProblem::about)
                 .containsExactly("database", "oldestTransaction", "tables", "executors");
         assertThat(problems.get(1).text()).contains("180 minutes", "pg_terminate_backend(7)");
         assertThat(ServerProblems.of(null, List.of(), transaction(null, 180), List.of(), NOW)

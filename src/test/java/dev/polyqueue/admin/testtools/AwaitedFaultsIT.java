@@ -163,7 +163,7 @@ class AwaitedFaultsIT {
 
     static String failure(Reply reply, int status) {
         assertThat(reply.status()).as("%s", reply).isEqualTo(status);
-        return reply.at("/message").stringValue();
+        return reply.at("/detail").stringValue();
     }
 
     /** @param polls how many there are with this one */

@@ -165,7 +165,7 @@ class ClockIT {
         Reply reply = account.post("clock/advance", body);
 
         assertThat(reply.status()).isEqualTo(400);
-        assertThat(reply.at("/message").stringValue()).isNotEmpty();
+        assertThat(reply.at("/detail").stringValue()).isNotEmpty();
         assertThat(account.get("clock").at("/offset").stringValue()).isEqualTo("PT0S");
     }
 

@@ -156,7 +156,7 @@ class EventsIT {
 
         assertThat(busy.status()).isEqualTo(408);
         assertThat(busy.at("/messages/inFlight").intValue()).isEqualTo(1);
-        assertThat(busy.at("/message").stringValue())
+        assertThat(busy.at("/detail").stringValue())
                 .contains("found 1 in flight", message.messageId() + " \"one\" was received 1 time and never deleted");
         assertThat(idle.join().status()).isEqualTo(200);
     }
@@ -226,22 +226,22 @@ class EventsIT {
         Reply reply = account.request("POST", "reset?acount=1", "");
 
         assertThat(reply.status()).isEqualTo(400);
-        assertThat(reply.at("/message").stringValue()).contains("acount");
+        assertThat(reply.at("/detail").stringValue()).contains("acount");
     }
 
     @Test
     void mistakesInBodiesAreExplained() {
         assertThat(account.post("clock/advance", "{\"by\":[\"1d\"]}")
-                        .at("/message")
+                        .at("/detail")
                         .stringValue())
                 .contains("by")
                 .doesNotContain("dev.polyqueue", "java.");
         assertThat(account.post("faults", "{\"duplicate\":\"yes\"}")
-                        .at("/message")
+                        .at("/detail")
                         .stringValue())
                 .contains("duplicate")
                 .doesNotContain("dev.polyqueue", "java.");
-        assertThat(account.post("faults", "null").at("/message").stringValue()).contains("JSON object");
+        assertThat(account.post("faults", "null").at("/detail").stringValue()).contains("JSON object");
     }
 
     @Test
@@ -257,7 +257,7 @@ class EventsIT {
     private String message(String path) {
         Reply reply = account.get(path);
         assertThat(reply.status()).isEqualTo(400);
-        return reply.at("/message").stringValue();
+        return reply.at("/detail").stringValue();
     }
 
     private int count(String path) {

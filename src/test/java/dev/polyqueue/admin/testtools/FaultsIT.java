@@ -507,7 +507,7 @@ class FaultsIT {
     private String refusal(String json) {
         Reply reply = account.post("faults", json.replace('\'', '"'));
         assertThat(reply.status()).as("%s", reply).isEqualTo(400);
-        return reply.at("/message").stringValue();
+        return reply.at("/detail").stringValue();
     }
 
     /** How many requests the only fault has hit. */

@@ -24,7 +24,7 @@ final class Replies {
         assertThat(reply.status() + " " + reply.at("/code").asString(""))
                 .as("%s", reply)
                 .isEqualTo(status + " " + code);
-        String text = reply.at("/message").stringValue();
+        String text = reply.at("/detail").stringValue();
         assertThat(text.lines()).doesNotHaveDuplicates();
         return text;
     }

@@ -172,7 +172,7 @@ class SnapshotsIT {
         Reply events = account.get("events");
         assertThat(events.at("/events").size()).isEqualTo(1);
         assertThat(events.at("/events/0/messageId").stringValue()).isEqualTo(id);
-        assertThat(account.get("queues/orders/idle?wait=1ms").at("/message").stringValue())
+        assertThat(account.get("queues/orders/idle?wait=1ms").at("/detail").stringValue())
                 .contains(id + " \"a\" waits in orders");
     }
 
@@ -207,7 +207,7 @@ class SnapshotsIT {
 
         Reply missing = account.post("snapshots/b/restore", "");
         assertThat(missing.status()).isEqualTo(400);
-        assertThat(missing.at("/message").stringValue()).contains("no snapshot b", "The snapshots are a");
+        assertThat(missing.at("/detail").stringValue()).contains("no snapshot b", "The snapshots are a");
         assertThat(account.post("snapshots/a%20b", "").status()).isEqualTo(400);
     }
 

@@ -57,12 +57,12 @@ class ErrorAnswersIT {
     void errorsOutsideTheApisAreShortJson(String name, String request, int status, String error) throws IOException {
         String answer = answer(request);
         assertThat(answer).startsWith("HTTP/1.1 " + status);
-        assertThat(answer).contains("Content-Type: application/json\r\n");
+        assertThat(answer).contains("Content-Type: application/problem+json\r\n");
         String code = error.replace(" ", "");
         String message = status == 400 ? "The request is not valid HTTP" : error;
         assertThat(answer)
-                .contains("\r\n\r\n{\"code\":\"%s\",\"message\":\"%s".formatted(code, message))
-                .endsWith("\"status\":%d}".formatted(status));
+.contains("\r\n\r\n{\"code\":\"%s\",\"status\":%d,\"title\":\"%s\",\"detail\":\"%s".formatted(code, status, error, message))
+.endsWith("\"}");
     }
 
     private static String answer(String request) throws IOException {

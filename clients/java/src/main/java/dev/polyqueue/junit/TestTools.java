@@ -123,7 +123,7 @@ record TestTools(URI url, @Nullable String account) {
         } catch (JsonParserException e) {
             throw new IllegalStateException(status + response.body(), e);
         }
-        String message = body.getString("message", response.body());
+        String message = body.getString("detail", response.body());
         return switch (response.statusCode()) {
             case 200, 201, 204 -> body;
             case 400 -> throw new IllegalArgumentException(message);

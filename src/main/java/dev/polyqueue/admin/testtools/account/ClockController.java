@@ -11,12 +11,13 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -55,7 +56,7 @@ class ClockController {
      * @param by how far to move the clock, such as {@code 90s}, {@code 15m}, {@code 14d} or {@code PT15M}. A plain
      *     number means seconds
      */
-    record Advance(@Nullable String by) {}
+    record Advance(@NotNull(message = "is required, as in \\{\"by\": \"15m\"\\}") String by) {}
 
     /**
      * The result of advancing the clock.
@@ -87,11 +88,8 @@ class ClockController {
      */
     @PostMapping("/advance")
     CompletableFuture<Advanced> advanceClock(
-            TestAccounts accounts, @RequestBody(required = false) @Nullable Advance request) {
-        if (request == null || request.by == null) {
-            throw new InvalidRequestException("Say how far to move the clock, such as {\"by\": \"15m\"}");
-        }
-        Duration by = distance(request.by);
+            TestAccounts accounts, @RequestBody @Valid Advance request) {
+Duration by = distance(request.by);
         List<CompletableFuture<Due>> advances = accounts.names().stream()
                 .map(account -> time.advance(account, by))
                 .toList();

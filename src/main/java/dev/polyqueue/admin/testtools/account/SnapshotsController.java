@@ -9,6 +9,7 @@ import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.Snapshot;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.constraints.Pattern;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -35,8 +35,6 @@ import org.springframework.web.bind.annotation.RestController;
 @ConditionalOnTestTools
 @RequestMapping(TestToolsPaths.BASE + "/snapshots")
 class SnapshotsController implements AccountState {
-
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,80}");
 
     private record Key(String account, String name) {}
 
@@ -85,12 +83,7 @@ class SnapshotsController implements AccountState {
      */
     @PostMapping("/{name}")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<Snapshot> keepSnapshot(TestAccounts owners, @PathVariable String name) {
-        if (!NAME.matcher(name).matches()) {
-            throw new InvalidRequestException(
-                    "The name of a snapshot has 1 to 80 letters, digits, dots, hyphens and underscores, unlike "
-                            + name);
-        }
+    CompletableFuture<Snapshot> keepSnapshot(TestAccounts owners, @PathVariable @Pattern(regexp = "[A-Za-z0-9._-]{1,80}", message = "must have 1 to 80 letters, digits, dots, hyphens and underscores") String name) {
         return CompletableFuture.supplyAsync(
                 () -> owners.names().stream()
                         .map(account -> {

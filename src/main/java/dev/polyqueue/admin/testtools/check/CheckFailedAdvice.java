@@ -5,7 +5,6 @@ import dev.polyqueue.platform.http.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
@@ -26,8 +25,6 @@ class CheckFailedAdvice {
     ResponseEntity<Problem> handle(CheckFailedException failed, HttpServletRequest request) {
         String text =
                 reports.complete(String.valueOf(failed.getMessage()), failed.accounts(), Reports.serverUrl(request));
-        return ResponseEntity.status(failed.status())
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(Problem.of(failed.status(), failed.code(), text));
+        return Problem.of(failed.status(), failed.code(), text).toResponse(request.getServletPath());
     }
 }

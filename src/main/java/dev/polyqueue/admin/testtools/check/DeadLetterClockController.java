@@ -4,21 +4,22 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.Redaction;
-import dev.polyqueue.admin.testtools.StrictJson;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.SourceNames;
-import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import java.util.Map;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -47,8 +48,7 @@ class DeadLetterClockController {
      *     because frameworks collect deletions for up to a second
      */
     record UntilDeadLettered(
-            @Nullable String queue,
-            @Nullable String consumerGroup,
+            @NotNull(message = "is required, as in \\{\"queue\": \"orders\"\\}") @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) String queue, @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable String consumerGroup,
             @JsonProperty("wait") @Nullable String maxWait,
             @Nullable String processingTime) {}
 
@@ -72,22 +72,15 @@ class DeadLetterClockController {
     @ApiResponse(
             responseCode = "408",
             description = "Nobody has received the message in time",
-            content = @Content(schema = @Schema(implementation = Problem.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "409",
             description = "The message was deleted, or the queue has no dead-letter queue",
-            content = @Content(schema = @Schema(implementation = Problem.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
     CompletableFuture<DeadLettered> advanceUntilDeadLettered(
             TestAccounts accounts,
-            @RequestBody(required = false) @Schema(implementation = UntilDeadLettered.class) @Nullable
-                    Map<String, Object> fields) {
-        UntilDeadLettered request = StrictJson.read(fields == null ? Map.of() : fields, UntilDeadLettered.class);
-        if (request.queue == null) {
-            throw new InvalidRequestException("Say which queue to watch, such as {\"queue\": \"orders\"}");
-        }
-        Redaction.checkName("queue", request.queue);
-        Redaction.checkName("consumerGroup", request.consumerGroup);
-        return clock.advance(
+            @RequestBody @Valid UntilDeadLettered request) {
+return clock.advance(
                         accounts.names(),
                         SourceFilter.ofQueue(request.queue, request.consumerGroup, null),
                         Durations.wait(Objects.requireNonNullElse(request.maxWait, "10s")),

@@ -19,6 +19,9 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     /** The default of the {@code settle} parameter. */
     static final String SETTLE = "3s";
 
+    /** The message of the constraint on the parameter {@code atLeast}. */
+    static final String AT_LEAST_ONE = "must be at least 1, or the check cannot fail. For none, use exactly=0";
+
     /** The parameters that all checks have, besides their criteria. */
     static final Set<String> PARAMETERS = Set.of("account", "after", "atLeast", "exactly", "wait", "settle");
 
@@ -31,13 +34,6 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     static ExpectedCount of(@Nullable Integer atLeast, @Nullable Integer exactly, String wait, String settle) {
         if (atLeast != null && exactly != null) {
             throw new InvalidRequestException("Give either atLeast or exactly, not both");
-        }
-        if (atLeast != null && atLeast < 1) {
-            throw new InvalidRequestException(
-                    "atLeast must be 1 or more, or the check cannot fail. For none, use exactly=0");
-        }
-        if (exactly != null && exactly < 0) {
-            throw new InvalidRequestException("exactly must be 0 or more, not " + exactly);
         }
         Duration maxWait = Durations.wait(wait);
         int count = exactly != null ? exactly : atLeast != null ? atLeast : maxWait.isZero() ? 0 : 1;

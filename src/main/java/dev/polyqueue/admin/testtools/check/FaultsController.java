@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
-import dev.polyqueue.admin.testtools.StrictJson;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.fault.Fault;
@@ -12,18 +11,19 @@ import dev.polyqueue.admin.testtools.fault.FaultRequest;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -85,8 +85,8 @@ class FaultsController {
     @ResponseStatus(HttpStatus.CREATED)
     FaultView addFault(
             TestAccounts accounts,
-            @RequestBody @Schema(implementation = FaultRequest.class) Map<String, Object> fields) {
-        Fault fault = StrictJson.read(fields, FaultRequest.class).toFault(accounts.names(), apis, history.lastNumber());
+            @RequestBody @Valid FaultRequest request) {
+        Fault fault = request.toFault(accounts.names(), apis, history.lastNumber());
         faults.add(fault);
         return FaultView.of(fault);
     }
@@ -115,19 +115,16 @@ class FaultsController {
     @ApiResponse(
             responseCode = "404",
             description = "There is no such fault",
-            content = @Content(schema = @Schema(implementation = Problem.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "408",
             description = "Fewer hits than expected",
-            content = @Content(schema = @Schema(implementation = Problem.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
     CompletableFuture<FaultView> getFault(
             TestAccounts accounts,
             @PathVariable("id") String id,
-            @RequestParam(required = false) @Nullable Integer hits,
+            @RequestParam(required = false) @Min(value = 1, message = "must be at least 1, or the check cannot fail") @Nullable Integer hits,
             @RequestParam(defaultValue = "0s") String wait) {
-        if (hits != null && hits < 1) {
-            throw new InvalidRequestException("hits must be 1 or more, or the check cannot fail");
-        }
         Duration maxWait = Durations.wait(wait);
         int expected = hits != null ? hits : maxWait.isZero() ? 0 : 1;
         return checks.awaitHits(accounts.names(), id, expected, maxWait).thenApply(FaultView::of);
@@ -144,7 +141,7 @@ class FaultsController {
     @ApiResponse(
             responseCode = "409",
             description = "A fault has hit nothing",
-            content = @Content(schema = @Schema(implementation = Problem.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
     CompletableFuture<Void> verifyFaults(TestAccounts accounts) {
         return checks.verify(accounts.names());
     }

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -77,7 +78,20 @@ class IdleController {
     }
 
     /** The response if messages are still left when the wait ends. */
-    record NotIdle(String code, String message, int status, Left messages) {}
+    @Schema(requiredProperties = {"code", "status", "title", "detail", "messages"})
+    static final class NotIdle extends Problem {
+
+        private final Left messages;
+
+        NotIdle(String detail, Left messages) {
+            super(408, "Timeout", detail);
+            this.messages = messages;
+        }
+
+        public Left getMessages() {
+            return messages;
+        }
+    }
 
     /**
      * Waits until the consumers of a queue are done. Responds when no message of the queue is visible, delayed or in
@@ -96,11 +110,11 @@ class IdleController {
     @ApiResponse(
             responseCode = "408",
             description = "Messages are left, and the text says where they are",
-            content = @Content(schema = @Schema(implementation = NotIdle.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = NotIdle.class)))
     @ApiResponse(
             responseCode = "409",
             description = "There is no such queue, or the application uses another account",
-            content = @Content(schema = @Schema(implementation = Problem.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
     CompletableFuture<ResponseEntity<?>> awaitIdle(
             TestAccounts accounts,
             @PathVariable("queue") String name,
@@ -112,6 +126,7 @@ class IdleController {
         SourceFilter filter = SourceFilter.ofQueue(name, consumerGroup, region);
         Duration maxWait = Durations.wait(wait);
         String server = Reports.serverUrl(request);
+String path = request.getServletPath();
         AtomicReference<Left> left = new AtomicReference<>();
         return finder.require(owners, filter, 409)
                 .thenCompose(sources -> waits.untilQueried(
@@ -129,8 +144,7 @@ class IdleController {
                             }
                             String text = "Expected no message to be left" + filter + FailureTexts.within(maxWait)
                                     + explanation(owners, sources, counted);
-                            return ResponseEntity.status(408)
-                                    .body(new NotIdle("Timeout", reports.complete(text, owners, server), 408, counted));
+                            return new NotIdle(reports.complete(text, owners, server), counted).toResponse(path);
                         }));
     }
 

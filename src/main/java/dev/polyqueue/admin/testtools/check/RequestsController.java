@@ -11,10 +11,12 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -66,17 +68,17 @@ class RequestsController {
     @ApiResponse(
             responseCode = "408",
             description = "Fewer requests than expected",
-            content = @Content(schema = @Schema(implementation = Problem.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "409",
             description = "More requests than expected, or the check could not have failed",
-            content = @Content(schema = @Schema(implementation = Problem.class)))
+            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
     CompletableFuture<Requests> findRequests(
             TestAccounts accounts,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable Long after,
-            @RequestParam(required = false) @Nullable Integer atLeast,
-            @RequestParam(required = false) @Nullable Integer exactly,
+            @RequestParam(required = false) @Min(value = 1, message = ExpectedCount.AT_LEAST_ONE) @Nullable Integer atLeast,
+            @RequestParam(required = false) @Min(0) @Nullable Integer exactly,
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {
         RequestFilter filter = new RequestFilter(parameters, ExpectedCount.PARAMETERS, apis);

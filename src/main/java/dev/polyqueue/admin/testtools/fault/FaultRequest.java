@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.fault;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.KnownNames;
 import dev.polyqueue.admin.testtools.Redaction;
@@ -10,6 +11,10 @@ import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.DecimalMin;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,18 +47,23 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FaultRequest(
         @Nullable String action,
-        @Nullable String queue,
-        @Nullable String topic,
+        @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable String queue, @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable String topic,
         @Schema(types = {"string", "boolean"}) @Nullable Object error,
-        @Nullable Integer entries,
+        @Min(value = 1, message = "must be at least 1") @Nullable Integer entries,
         @Nullable String delay,
-        @Nullable String drop,
+        @Nullable Drop drop,
         @Nullable Boolean duplicate,
         @Nullable Boolean reorder,
-        @Nullable Integer times,
-        @Nullable Double probability,
+        @Min(value = 1, message = "must be at least 1") @Nullable Integer times,
+        @DecimalMin(value = "0", inclusive = false, message = "must be above 0") @DecimalMax(value = "1", message = "must be at most 1") @Nullable Double probability,
         @Nullable Long seed,
         @Nullable String expiresIn) {
+
+    /** When the connection is dropped: before the request has any effect, or after it is committed. */
+    public enum Drop {
+        @JsonProperty("before") BEFORE,
+        @JsonProperty("after-commit") AFTER_COMMIT
+    }
 
     static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
@@ -103,13 +113,7 @@ public record FaultRequest(
             effects.add(Effect.ERROR);
         }
         if (drop != null) {
-            effects.add(
-                    switch (drop) {
-                        case "before" -> Effect.DROP_BEFORE;
-                        case "after-commit" -> Effect.DROP_AFTER_COMMIT;
-                        default ->
-                            throw new InvalidRequestException("drop must be before or after-commit, not " + drop);
-                    });
+            effects.add(drop == Drop.BEFORE ? Effect.DROP_BEFORE : Effect.DROP_AFTER_COMMIT);
         }
         if (Boolean.TRUE.equals(duplicate)) {
             effects.add(Effect.DUPLICATE);
@@ -132,8 +136,6 @@ public record FaultRequest(
         if (queue != null && topic != null) {
             throw new InvalidRequestException("A request is either for a queue or for a topic");
         }
-        Redaction.checkName("queue", queue);
-        Redaction.checkName("topic", topic);
         if (effect.isForMessages() && topic != null) {
             throw new InvalidRequestException(
                     "duplicate and reorder happen to receives. Name a subscribed queue, not its topic");
@@ -148,22 +150,11 @@ public record FaultRequest(
         if (error != null && errorCode() == null && !Boolean.TRUE.equals(error)) {
             throw new InvalidRequestException("error must be true or the code of an error, not " + error);
         }
-        if (entries != null && (error == null || entries < 1)) {
-            throw new InvalidRequestException(
-                    error == null
-                            ? "entries needs an error, with which these entries fail"
-                            : "entries must be at least 1, not " + entries);
-        }
+        if (entries != null && error == null) { throw new InvalidRequestException("entries needs an error, with which these entries fail"); }
     }
 
     private void checkCount() {
-        if (times != null && (probability != null || times < 1)) {
-            throw new InvalidRequestException(
-                    times < 1 ? "times must be at least 1, not " + times : "Use either times or probability, not both");
-        }
-        if (probability != null && !(probability > 0 && probability <= 1)) {
-            throw new InvalidRequestException("probability must be above 0 and at most 1, not " + probability);
-        }
+        if (times != null && probability != null) { throw new InvalidRequestException("Use either times or probability, not both"); }
         if ((probability == null) != (seed == null)) {
             throw new InvalidRequestException(
                     "probability and seed belong together. The seed is any number, and with the same one the"

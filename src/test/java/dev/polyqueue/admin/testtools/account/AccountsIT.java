@@ -263,9 +263,9 @@ class AccountsIT {
         assertThat(List.of(misspelt, foreign, missing, caller.get("accounts/42")))
                 .extracting(Reply::status)
                 .containsOnly(400);
-        assertThat(misspelt.at("/message").stringValue()).contains("queues:1:", "did you mean \"DelaySeconds\"");
-        assertThat(foreign.at("/message").stringValue()).contains("cannot name the account 42");
-        assertThat(missing.at("/message").stringValue()).contains("the dead-letter queue b exists neither");
+        assertThat(misspelt.at("/detail").stringValue()).contains("queues:1:", "did you mean \"DelaySeconds\"");
+        assertThat(foreign.at("/detail").stringValue()).contains("cannot name the account 42");
+        assertThat(missing.at("/detail").stringValue()).contains("the dead-letter queue b exists neither");
         assertThat(server.database()
                         .jdbc()
                         .queryForList("SELECT account FROM test_account WHERE strpos(queues, ?) > 0", name))
