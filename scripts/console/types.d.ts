@@ -27,7 +27,7 @@ declare global {
     ResponseIn<Console.paths, Method, Path> | ResponseIn<TestTools.paths, Method, Path>;
 
   type Queue = Schemas['QueueDetails'];
-  type ConsumerGroup = Schemas['Group'];
+  type ConsumerGroup = Schemas['ConsumerGroupView'];
   type Message = Schemas['MessageView'];
 
   /** What the address has after `?`. */

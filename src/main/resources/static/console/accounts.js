@@ -8,7 +8,7 @@ const { optgroup, option, select } = tags;
 
 const INTERVAL = 5000;
 
-/** @typedef {{ accounts: Schemas['OwnerView'][], apis: Schemas['Api'][] }} AccountSelectorState */
+/** @typedef {{ accounts: Schemas['AccountSummary'][], apis: Schemas['Api'][] }} AccountSelectorState */
 
 /**
  * Chooses the account that all screens show.

@@ -12,7 +12,7 @@ const { a, button, datalist, div, form, h2, input, label, option, p, section, sp
 const MAX_KINDS = 2000;
 const MAX_SHOWN = 200;
 
-/** @typedef {{ kinds: Map<string, Schemas['Kind']>, attributes: string[], read?: number, isCounting?: boolean, problem?: string }} CausesState */
+/** @typedef {{ kinds: Map<string, Schemas['DeadLetterKind']>, attributes: string[], read?: number, isCounting?: boolean, problem?: string }} CausesState */
 
 /**
  * Dead letters by the queue that they come from and by an attribute, such as the error.
@@ -94,7 +94,7 @@ export class CausesScreen extends Component {
       read !== undefined && !isCounting && sorted.length === 0 && div({ class: 'empty' }, h2('No dead letters'), p('Messages appear here after they were received too often.')));
   }
 
-  /** @param {Schemas['Kind']} kind */
+  /** @param {Schemas['DeadLetterKind']} kind */
   row({ source, value, messages: number, oldest, newest }, name) {
     const { route: { queue, filters: { group } }, clock } = this.props;
     const filters = { group, source, withoutSource: source || group ? undefined : 'true',

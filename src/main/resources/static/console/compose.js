@@ -24,7 +24,7 @@ const ORIGINALS = {
 /**
  * @typedef {{ body: string, attributes: Schemas['Attribute'][], isEncoded: boolean, deduplicationId: string, original?: Message,
  *   toSource?: boolean, replaces?: boolean, isReplaced?: boolean, sending?: boolean, problem?: string,
- *   sent?: Schemas['Sent'] & { original?: string, source: Queue } }} ComposeState
+ *   sent?: Schemas['SendResult'] & { original?: string, source: Queue } }} ComposeState
  */
 
 /**
@@ -100,7 +100,7 @@ export class ComposePanel extends Component {
     const { original, toSource, replaces } = this.state;
     try {
       const source = toSource && original.deadLetterSource ? { ...queue, key: original.deadLetterSource } : queue;
-      /** @type {Schemas['Sent'] & { original?: string }} */
+      /** @type {Schemas['SendResult'] & { original?: string }} */
       const sent = replaces
         ? await api.request('POST', `/messages/${original.key}/replace`, { group: filters.group, toSource }, this.message())
         : await new QueueApi(source).request('POST', '/messages', {}, this.message());

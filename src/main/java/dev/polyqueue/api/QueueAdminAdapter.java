@@ -14,6 +14,7 @@ import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,11 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
 
     public final String defaultRegion() {
         return defaultOwner.region();
+    }
+
+    /** The owner that a request names, with the defaults in place of nulls. */
+    public final Account owner(@Nullable String account, @Nullable String region) {
+        return new Account(provider(), Objects.requireNonNullElse(account, defaultAccount()), Objects.requireNonNullElse(region, defaultRegion()));
     }
 
     /** Runs an action for the console, and turns an API error into an {@link InvalidRequestException} with the same message. */

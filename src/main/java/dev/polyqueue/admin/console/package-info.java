@@ -1,6 +1,9 @@
 /**
- * The web console: its pages below {@code /console/}, and the requests below {@code /_polyqueue/} that they and scripts use.
- * {@link dev.polyqueue.security.AdminRoutes} tells them from those of the test tools. Looking changes nothing.
+ * The web console: its pages below {@code /console/}, and the JSON API below {@code /_polyqueue/} that the pages and
+ * users' scripts call. Each subpackage has the controllers, services and response records of one subject. Reading never
+ * changes a queue or a message.
+ *
+ * <p>{@link dev.polyqueue.security.AdminRoutes} distinguishes these requests from those of the test tools.
  */
 @NullMarked
 package dev.polyqueue.admin.console;

@@ -1,0 +1,170 @@
+package dev.polyqueue.admin.console.catalog;
+
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * A cached list of the queues of all APIs. It is reloaded after any queue has changed. With thousands of queues,
+ * reloads are paced so that they take at most 5 % of the time.
+ */
+@Component
+@ConditionalOnConsole
+public final class QueueCatalog {
+
+    private static final int MANY_QUEUES = 2_000;
+    private static final int COST_FACTOR = 20;
+
+    /**
+     * A queue in the list.
+     *
+     * @param name the name that its owner chose. In OCI Queue, this is the display name
+     * @param sources the names of the queues that use it as their dead-letter queue
+     */
+    public record Entry(Queue queue, String name, List<String> sources) {
+
+        /** Whether the name contains a text, ignoring case. */
+        public boolean isNamedLike(String part) {
+            return name.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
+        }
+    }
+
+    private final QueueService queues;
+    private final ApiNames apis;
+    private List<Entry> entries = List.of();
+    private volatile Map<QueueKey, List<String>> sources = Map.of();
+    private long changeNumber = Long.MIN_VALUE;
+    private long readAgainAt = System.nanoTime();
+
+    QueueCatalog(QueueService queues, ApiNames apis) {
+        this.queues = queues;
+        this.apis = apis;
+    }
+
+    public synchronized List<Entry> all() {
+        long start = System.nanoTime();
+        if (start - readAgainAt >= 0) {
+            long number = queues.changeNumber();
+            if (number != changeNumber) {
+                entries = read();
+                changeNumber = number;
+                long end = System.nanoTime();
+                readAgainAt = entries.size() < MANY_QUEUES ? end : end + COST_FACTOR * (end - start);
+            }
+        }
+        return entries;
+    }
+
+    /** Suspends the pacing, so that the next call of {@link #all} sees every change. */
+    public synchronized void refresh() {
+        readAgainAt = System.nanoTime();
+    }
+
+    private List<Entry> read() {
+        List<Queue> all = queues.all();
+        Map<QueueKey, List<String>> users = new HashMap<>();
+        for (Queue queue : all) {
+            Redrive redrive = queue.settings().redrive();
+            if (redrive != null && redrive.deadLetterQueue() != null) {
+                users.computeIfAbsent(queue.key().sibling(redrive.deadLetterQueue()), key -> new ArrayList<>())
+                        .add(queue.key().name());
+            }
+        }
+        users.values().forEach(Collections::sort);
+        sources = users;
+        return all.stream().map(this::entry).toList();
+    }
+
+    private Entry entry(Queue queue) {
+        return new Entry(queue, apis.queueName(queue), sources.getOrDefault(queue.key(), List.of()));
+    }
+
+    /**
+     * Finds a queue in its current state.
+     *
+     * @throws InvalidRequestException if no queue matches, or more than one
+     */
+    public Queue find(QueueReference reference) {
+        return Optional.ofNullable(reference.key()).flatMap(queues::find).orElseGet(() -> findByName(reference));
+    }
+
+    /**
+     * Like {@link #find}, but requires the account, because the only queue with that name may belong to someone else.
+     */
+    public Queue findToChange(QueueReference reference) {
+        if (reference.account() == null) {
+            throw new InvalidRequestException("Name the account of the queue too, such as account="
+                    + find(reference).account());
+        }
+        return find(reference);
+    }
+
+    private Queue findByName(QueueReference reference) {
+        List<Entry> matching = matching(reference);
+        if (matching.isEmpty()) {
+            refresh(); // it may be new
+            matching = matching(reference);
+        }
+        if (matching.size() > 1) {
+            throw new InvalidRequestException("There are several queues " + reference.queue()
+                    + ". Add api, account or region: "
+                    + matching.stream()
+                            .limit(5)
+                            .map(entry -> entry.queue().key())
+                            .map(key -> "api=%s&account=%s&region=%s"
+                                    .formatted(key.provider().queueApi(), key.account(), key.region()))
+                            .collect(Collectors.joining(", ")));
+        }
+        return matching.stream()
+                .findFirst()
+                .flatMap(entry -> queues.find(entry.queue().key()))
+                .orElseThrow(() -> InvalidRequestException.notFound("There is no queue " + reference.queue()));
+    }
+
+    private List<Entry> matching(QueueReference reference) {
+        return all().stream()
+                .filter(entry -> reference.matches(entry.queue().key(), entry.name()))
+                .toList();
+    }
+
+    /** Returns the entry of a queue, with the current list of the queues whose dead letters it gets. */
+    public Entry currentEntry(Queue queue) {
+        all();
+        return entry(queue);
+    }
+
+    /**
+     * Finds a consumer group or dead-letter group of a queue.
+     *
+     * @param name null for the primary consumer group
+     * @throws InvalidRequestException if there is no such group
+     */
+    public static ConsumerGroup consumerGroup(Queue queue, @Nullable String name) {
+        return name == null
+                ? queue.primary()
+                : queue.consumerGroup(name)
+                        .orElseThrow(() ->
+                                InvalidRequestException.notFound("The queue has no consumer group " + name + ". It has "
+                                        + String.join(
+                                                ", ",
+                                                queue.allConsumerGroups().stream()
+                                                        .map(ConsumerGroup::name)
+                                                        .toList())));
+    }
+
+}

@@ -1,0 +1,33 @@
+package dev.polyqueue.admin.console.catalog;
+
+import dev.polyqueue.engine.queue.QueueKey;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+
+/**
+ * The queue that a request names. Spring binds it from the path and the query.
+ *
+ * @param queue the name or key of the queue. If it is ambiguous, add {@code api}, {@code account} or {@code region}
+ * @param api the API of the queue. By default, any
+ * @param account the account of the queue. Required to change the queue or its messages
+ * @param region the region of the queue. By default, any
+ */
+@ParameterObject
+public record QueueReference(String queue, @Nullable QueueApi api, @Nullable String account, @Nullable String region) {
+
+    /** The path of all requests about one queue. */
+    public static final String PATH = "/_polyqueue/queues/{queue}";
+
+    /** The key of the queue; null unless the reference is complete. */
+    @Nullable
+    QueueKey key() {
+        return api == null || account == null || region == null ? null : new QueueKey(api.provider(), account, region, queue);
+    }
+
+    boolean matches(QueueKey key, String name) {
+        return (queue.equals(name) || queue.equals(key.name()))
+                && (api == null || api.provider() == key.provider())
+                && (account == null || account.equals(key.account()))
+                && (region == null || region.equals(key.region()));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.polyqueue.admin.console.consumergroup;
+
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.message.MessageView;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.engine.message.AttributeFilter;
+import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Changes consumer groups and tries out filters on behalf of the console. */
+@Service
+@ConditionalOnConsole
+class ConsoleConsumerGroupService {
+
+    private static final int MAX_TRIED = 100;
+private static final int MAX_SHOWN = 10;
+    private static final String ATTRIBUTE = "attribute.";
+    private static final SearchCriteria LATEST = new SearchCriteria(
+            MessageState.ANY,
+            SearchOrder.LAST_SENT_FIRST,
+            "",
+            List.of(),
+            "",
+            "",
+            "",
+            "",
+            0,
+            Long.MAX_VALUE,
+            4 * MessageView.PREVIEW_LENGTH);
+
+    private final QueueCatalog catalog;
+    private final MessageSearchService search;
+    private final ApiNames apis;
+
+    ConsoleConsumerGroupService(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
+        this.catalog = catalog;
+        this.search = search;
+        this.apis = apis;
+    }
+
+    private ConsumerGroupActions actions(Queue queue) {
+        if (apis.of(queue) instanceof ConsumerGroupActions actions) {
+            return actions;
+        }
+        throw new InvalidRequestException(
+                "Queues of " + queue.key().provider().queueApi() + " have no consumer groups, only those of OCI");
+    }
+
+    void create(QueueReference reference, Map<String, @Nullable Object> attributes) {
+        Queue queue = catalog.findToChange(reference);
+        actions(queue).createGroup(queue, attributes);
+    }
+
+    void change(
+            QueueReference reference,
+            String group,
+            Map<String, @Nullable Object> attributes) {
+        Queue queue = catalog.findToChange(reference);
+        actions(queue).changeGroup(queue, QueueCatalog.consumerGroup(queue, group), attributes);
+    }
+
+    void delete(QueueReference reference, String group) {
+        Queue queue = catalog.findToChange(reference);
+        actions(queue).deleteGroup(queue, QueueCatalog.consumerGroup(queue, group));
+    }
+
+    CompletableFuture<FilterTrial> tryFilter(
+            QueueReference reference,
+            String filter,
+            Map<String, String> parameters) {
+        Queue queue = catalog.find(reference);
+        AttributeFilter compiled = actions(queue).filter(filter);
+        List<Attribute> attributes = parameters.entrySet().stream()
+                .filter(parameter -> parameter.getKey().startsWith(ATTRIBUTE))
+                .map(parameter -> Attribute.text(
+                        parameter.getKey().substring(ATTRIBUTE.length()), "String", parameter.getValue()))
+                .toList();
+        boolean selects = compiled.selects(new Attributes(attributes, Map.of()));
+        return search.next(queue, queue.primary(), LATEST, null, MAX_TRIED).thenApply(step -> {
+            List<TriedMessage> tried = step.messages().stream()
+                    .map(found -> tried(queue, found, compiled))
+                    .toList();
+            int selected = (int) tried.stream().filter(TriedMessage::selected).count();
+            return new FilterTrial(selects, selected, tried.size(), tried.subList(0, Math.min(tried.size(), MAX_SHOWN)));
+        });
+    }
+
+    private TriedMessage tried(Queue queue, FoundMessage found, AttributeFilter filter) {
+        MessageView view = MessageView.inList(
+                apis.messageId(queue, found.message().id()),
+                found,
+                found.position().visibleAt());
+        return new TriedMessage(
+                view.id(),
+                view.body() == null ? "" : view.body(),
+                filter.selects(found.message().attributes()));
+    }
+}

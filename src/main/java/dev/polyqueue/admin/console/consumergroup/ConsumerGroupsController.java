@@ -1,0 +1,86 @@
+package dev.polyqueue.admin.console.consumergroup;
+
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PatchMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Manages consumer groups by the rules of their API, and tries out their filters. */
+@Tag(name = "Consumer groups")
+@RestController
+@ConditionalOnConsole
+@RequestMapping(QueueReference.PATH)
+class ConsumerGroupsController {
+
+    private final ConsoleConsumerGroupService groups;
+
+    ConsumerGroupsController(ConsoleConsumerGroupService groups) {
+this.groups = groups;
+}
+
+    /**
+     * Creates a consumer group. The body has the format of a consumer group in a queue file, and is checked by the
+     * rules of OCI Queue.
+     *
+     * @param attributes as in a queue file
+     */
+    @PostMapping("/groups")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void addConsumerGroup(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
+groups.create(reference, attributes);
+}
+
+    /**
+     * Changes a consumer group. The body is as in {@code addConsumerGroup}. Omitted attributes keep their values.
+     *
+     * @param group the {@code name} of a consumer group from {@code showQueue}
+     * @param attributes as in a queue file
+     */
+    @PatchMapping("/groups/{group}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void changeConsumerGroup(
+            QueueReference reference,
+            @PathVariable String group,
+            @RequestBody Map<String, @Nullable Object> attributes) {
+groups.change(reference, group, attributes);
+}
+
+    /**
+     * Deletes a consumer group with its messages.
+     *
+     * @param group the {@code name} of a consumer group from {@code showQueue}
+     */
+    @DeleteMapping("/groups/{group}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeConsumerGroup(QueueReference reference, @PathVariable String group) {
+groups.delete(reference, group);
+}
+
+    /**
+     * Tries out a consumer group filter. It is applied to the latest messages of the queue, and to a sample message
+     * whose attributes are given as parameters such as {@code attribute.amount=2500}.
+     *
+     * @param parameters {@code attribute.<name>} is an attribute of the sample message
+     */
+    @GetMapping("/filter")
+    CompletableFuture<FilterTrial> tryFilter(
+            QueueReference reference,
+            @RequestParam String filter,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters) {
+return groups.tryFilter(reference, filter, parameters);
+}
+}

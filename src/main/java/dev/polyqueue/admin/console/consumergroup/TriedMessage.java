@@ -1,0 +1,3 @@
+package dev.polyqueue.admin.console.consumergroup;
+
+record TriedMessage(String id, String body, boolean selected) {}

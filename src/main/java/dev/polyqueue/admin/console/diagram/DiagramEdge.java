@@ -1,0 +1,43 @@
+package dev.polyqueue.admin.console.diagram;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An arrow in the diagram, along which messages flow.
+ *
+ * @param filter the filter policy or tag of a subscription, or the filter of a consumer group; absent if all
+ *     messages pass
+ * @param maxReceiveCount the number of receives after which a message is dead-lettered
+ * @param failure why the latest push from this server failed, or why the subscription gets nothing; otherwise
+ *     absent
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record DiagramEdge(String from, String to, Kind kind, @Nullable String filter, @Nullable Integer maxReceiveCount, @Nullable String failure) {
+
+    enum Kind {
+        @JsonProperty("subscription") SUBSCRIPTION,
+        @JsonProperty("consumerGroup") CONSUMER_GROUP,
+        @JsonProperty("deadLetters") DEAD_LETTERS,
+        @JsonProperty("copyTo") COPY_TO,
+        @JsonProperty("moveTo") MOVE_TO
+    }
+
+    static DiagramEdge subscription(String from, String to, @Nullable String filter, @Nullable String failure) {
+        return new DiagramEdge(from, to, Kind.SUBSCRIPTION, filter, null, failure);
+    }
+
+    static DiagramEdge consumerGroup(String from, String to, @Nullable String filter) {
+        return new DiagramEdge(from, to, Kind.CONSUMER_GROUP, filter, null, null);
+    }
+
+    static DiagramEdge deadLetters(String from, String to, @Nullable Integer maxReceiveCount) {
+        return new DiagramEdge(from, to, Kind.DEAD_LETTERS, null, maxReceiveCount, null);
+    }
+
+    static DiagramEdge forwarding(String from, String to, Forwarding forwarding) {
+        return new DiagramEdge(from, to, forwarding == Forwarding.COPY_TO ? Kind.COPY_TO : Kind.MOVE_TO, null, null, null);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.polyqueue.admin.console.diagram;
+
+import dev.polyqueue.admin.console.catalog.AccountFilter;
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
+import dev.polyqueue.admin.console.queue.QueueCounts;
+import dev.polyqueue.admin.console.queue.QueueOrder;
+import dev.polyqueue.admin.console.queue.QueueView;
+import dev.polyqueue.admin.console.topic.TopicApis;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.api.SubscriptionDescription;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.topic.PushSender.Failure;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Builds the diagram from the queues, consumer groups, topics and subscriptions of all APIs. */
+@Service
+@ConditionalOnConsole
+class DiagramService {
+    private static final int MAX_TOPICS = 1_000;
+    private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(1);
+
+    private final QueueCatalog catalog;
+    private final QueueCounts counts;
+    private final TopicService topics;
+    private final TopicApis topicApis;
+    private final ApiNames apis;
+
+    DiagramService(
+            QueueCatalog catalog,
+            QueueCounts counts,
+            TopicService topics,
+            TopicApis topicApis,
+            ApiNames apis) {
+        this.catalog = catalog;
+        this.counts = counts;
+        this.topics = topics;
+        this.topicApis = topicApis;
+        this.apis = apis;
+    }
+
+    CompletableFuture<Diagram> diagram(
+            String search, @Nullable String account) {
+        AccountFilter accounts = AccountFilter.of(account, apis);
+        Map<Long, Depth> depths = counts.latest();
+        Stream<Entry> queues = catalog.all().stream()
+                .filter(entry -> accounts.includes(entry.queue().account()));
+        DiagramGraph graph = new DiagramGraph();
+        counts.sorted(queues, QueueOrder.WORST, depths)
+                .values()
+                .forEach(entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
+        List<Topic> found = topics.search(accounts.names(), "", MAX_TOPICS);
+        CompletableFuture<Map<Long, Long>> waiting = topics.messageCounts(found);
+        found.forEach(topic -> addTopic(graph, topic, waiting));
+        return graph.diagram(search);
+    }
+
+
+    private void addQueue(DiagramGraph graph, Entry entry, @Nullable Depth depth) {
+        Queue queue = entry.queue();
+        String id = id(queue.key());
+        graph.addNode(id, entry.name(), () -> {
+            QueueView view = QueueView.of(entry, depth, counts);
+            return CompletableFuture.completedFuture(DiagramNode.ofQueue(id, view, graph.getsDeadLetters(id)));
+        });
+        Redrive redrive = queue.settings().redrive();
+        if (redrive != null && redrive.deadLetterQueue() != null) {
+            String target = id(queue.key().sibling(redrive.deadLetterQueue()));
+            graph.addEdge(DiagramEdge.deadLetters(id, target, redrive.maxReceiveCount()));
+        }
+        for (Forwarding forwarding : Forwarding.values()) {
+            forwarding.target(queue).ifPresent(target -> graph.addEdge(DiagramEdge.forwarding(id, id(target), forwarding)));
+        }
+        addConsumerGroups(graph, entry, depth != null && depth.deadLetters() > 0);
+    }
+
+    /** The only consumer group of a queue gets no node of its own. A dead-letter group gets one if it is in use. */
+    private void addConsumerGroups(DiagramGraph graph, Entry entry, boolean hasDeadLetters) {
+        Queue queue = entry.queue();
+        String queueId = id(queue.key());
+        boolean hasSeveral = queue.consumerGroups().size() > 1;
+        for (ConsumerGroup group : queue.consumerGroups()) {
+            String name = hasSeveral && apis.of(queue) instanceof ConsumerGroupActions actions ? actions.groupName(queue, group) : entry.name();
+            String source = queueId;
+            if (hasSeveral) {
+                source = addGroupNode(graph, queue, group, name);
+                graph.addEdge(DiagramEdge.consumerGroup(queueId, source, group.filter()));
+            }
+            int maxReceiveCount = queue.maxReceiveCount(group);
+            ConsumerGroup deadLetters = queue.deadLetterGroup(group).orElse(null);
+            if (deadLetters != null && (maxReceiveCount > 0 || hasDeadLetters)) {
+                String target = addGroupNode(graph, queue, deadLetters, ConsumerGroup.deadLetterGroup(name));
+                graph.addEdge(DiagramEdge.deadLetters(source, target, maxReceiveCount > 0 ? maxReceiveCount : null));
+            }
+        }
+    }
+
+    /** Returns the ID of the node. */
+    private String addGroupNode(DiagramGraph graph, Queue queue, ConsumerGroup group, String name) {
+        String id = id(queue.key()) + "/" + group.name();
+        graph.addNode(id, name, () -> counts.ofGroup(queue, group, COUNT_TIMEOUT).thenApply(counted -> DiagramNode.ofGroup(id, name, queue.key(), group, counted)));
+        return id;
+    }
+
+    /** @param waiting the number of undelivered messages, by topic ID */
+    private void addTopic(DiagramGraph graph, Topic topic, CompletableFuture<Map<Long, Long>> waiting) {
+        String id = "topic/" + topic.id();
+        graph.addNode(id, topic.key().name(), () -> waiting.thenApply(all -> DiagramNode.ofTopic(id, topic.key(), all.getOrDefault(topic.id(), 0L))));
+        topicApis.of(topic).subscriptions(topic).forEach(subscription -> addSubscription(graph, id, topic, subscription));
+    }
+
+    private void addSubscription(DiagramGraph graph, String topicId, Topic topic, Subscription subscription) {
+        SubscriptionDescription described = topicApis.of(topic).describe(subscription);
+        QueueKey queue = topic.queueOf(subscription);
+        String target = queue == null ? topicId + "/" + subscription.id() : id(queue);
+        if (queue == null) {
+            DiagramNode endpoint = DiagramNode.ofEndpoint(target, described.endpoint(), topic.key());
+            graph.addNode(target, endpoint.name(), () -> CompletableFuture.completedFuture(endpoint));
+        }
+        String failure = topicApis.latestFailure(topic, subscription).map(Failure::reason).orElse(described.note());
+        graph.addEdge(DiagramEdge.subscription(topicId, target, described.filter(), failure));
+        QueueKey deadLetterQueue = topic.deadLetterQueueOf(subscription);
+        if (deadLetterQueue != null) { // starts at the topic, because the subscribed queue never had these messages
+            graph.addEdge(DiagramEdge.deadLetters(topicId, id(deadLetterQueue), null));
+        }
+    }
+
+    private static String id(QueueKey key) {
+        return String.join("/", key.provider().queueApi().name(), key.account(), key.region(), key.name());
+    }
+}

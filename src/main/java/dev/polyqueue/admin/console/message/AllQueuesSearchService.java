@@ -1,0 +1,164 @@
+package dev.polyqueue.admin.console.message;
+
+import dev.polyqueue.admin.console.catalog.AccountFilter;
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Searches the consumer groups of all queues in turn, one page at a time. */
+@Service
+@ConditionalOnConsole
+class AllQueuesSearchService {
+
+    /** No further queue is searched after this time. The client then requests the rest. */
+    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The ID of the consumer group to continue with, and optionally the key of the last message read there. */
+    private static final Pattern CURSOR = Pattern.compile("([0-9]{1,9})(?::(.+))?");
+
+    private final QueueCatalog catalog;
+    private final MessageBrowseService search;
+    private final ApiNames apis;
+
+    AllQueuesSearchService(QueueCatalog catalog, MessageBrowseService search, ApiNames apis) {
+        this.catalog = catalog;
+        this.search = search;
+        this.apis = apis;
+    }
+
+    CompletableFuture<SearchResults> search(
+            Map<String, String> parameters,
+            @Nullable String account,
+            String after,
+            int limit) {
+        Matcher cursor = CURSOR.matcher(after);
+        if (!cursor.matches()) {
+            throw new InvalidRequestException("after must be the value of next in an earlier response");
+        }
+        if (Stream.of("api", "region", "group").anyMatch(parameters::containsKey)) {
+            throw new InvalidRequestException(
+                    "This searches all queues of an account, so it has no api, region or group");
+        }
+        int firstId = Integer.parseInt(cursor.group(1));
+        MessagePosition position =  MessageKeys.parseCursor(cursor.group(2));
+        Map<Provider, MessageFilter> filters = apis.all().stream()
+                .collect(Collectors.toMap(QueueAdminAdapter::provider, api -> MessageFilter.of(parameters, api)));
+        AccountFilter accounts = AccountFilter.of(account, apis);
+        List<Entry> queues = catalog.all().stream()
+                .filter(entry -> accounts.includes(entry.queue().account()))
+                .toList();
+        Deque<Target> targets = queues.stream()
+                .flatMap(entry -> entry.queue().allConsumerGroups().stream().map(each -> new Target(entry, each)))
+                .filter(target -> target.id() >= firstId)
+                .sorted(Comparator.comparingInt(Target::id))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        boolean resumes = !targets.isEmpty() && targets.element().id() == firstId;
+        return new Search(queues.size(), targets, filters, limit).continueAfter(resumes ? position : null);
+    }
+
+    /** A consumer group to search. Searching them by ID keeps a cursor valid while queues are created and deleted. */
+    private record Target(Entry entry, ConsumerGroup consumerGroup) {
+
+        int id() {
+            return consumerGroup.id();
+        }
+    }
+
+    /** Searches one consumer group after the other until there are enough results or the time is over. */
+    private final class Search {
+
+        private final int queues;
+        private final Deque<Target> targets;
+        private final Map<Provider, MessageFilter> filters;
+        private final int limit;
+        private final long start = System.nanoTime();
+        private final List<SearchResult> results = new ArrayList<>();
+
+        Search(int queues, Deque<Target> targets, Map<Provider, MessageFilter> filters, int limit) {
+            this.queues = queues;
+            this.targets = targets;
+            this.filters = filters;
+            this.limit = limit;
+        }
+
+        CompletableFuture<SearchResults> continueAfter(@Nullable MessagePosition position) {
+            Target target = targets.peek();
+            if (target == null) {
+                return page(null);
+            }
+            Queue queue = target.entry.queue();
+            MessageFilter filter =
+                    Objects.requireNonNull(filters.get(queue.key().provider()));
+            return search.page(queue, target.consumerGroup, filter, position, limit - results.size())
+                    .thenComposeAsync(found -> add(target, found));
+        }
+
+        private CompletableFuture<SearchResults> add(Target target, MessagePage found) {
+            found.messages().forEach(message -> results.add(result(target, found.now(), message)));
+            if (found.next() != null) {
+                return page(target.id() + ":" + found.next());
+            }
+            targets.remove();
+            boolean isOver = results.size() >= limit || System.nanoTime() - start > MAX_NANOS;
+            return isOver && !targets.isEmpty()
+                    ? page(String.valueOf(targets.element().id()))
+                    : continueAfter(null);
+        }
+
+        private CompletableFuture<SearchResults> page(@Nullable String next) {
+            long remaining = targets.stream()
+                    .map(target -> target.entry.queue().id())
+                    .distinct()
+                    .count();
+            return CompletableFuture.completedFuture(new SearchResults(results, queues, remaining, next));
+        }
+    }
+
+    private SearchResult result(Target target, Instant now, MessageView message) {
+        Queue queue = target.entry.queue();
+        ConsumerGroup consumerGroup = target.consumerGroup;
+        ConsumerGroup owner = Optional.ofNullable(consumerGroup.deadLettersOf())
+                .flatMap(queue::consumerGroup)
+                .orElse(consumerGroup);
+        return new SearchResult(
+                queue.key().provider().queueApi().name(),
+                queue.account(),
+                queue.key().region(),
+                consumerGroup.isDeadLetterGroup()
+                        ? ConsumerGroup.deadLetterGroup(target.entry.name())
+                        : target.entry.name(),
+                queue.key().name(),
+                consumerGroup.id() == queue.primary().id() ? null : consumerGroup.name(),
+                queue.consumerGroups().size() > 1 && apis.of(queue) instanceof ConsumerGroupActions actions
+                        ? actions.groupName(queue, owner)
+                        : null,
+                consumerGroup.isDeadLetterGroup() || !target.entry.sources().isEmpty(),
+                now,
+                message);
+    }
+}

@@ -1,0 +1,20 @@
+package dev.polyqueue.admin.console.message;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The counts of one page of messages. Add up the pages to get the totals.
+ *
+ * @param attributes the attribute names that occur in these messages
+ * @param read how many messages were counted
+ * @param next the {@code after} parameter for the next page; absent on the last page
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record DeadLetterCounts(
+        List<DeadLetterKind> kinds,
+        Set<String> attributes,
+        int read,
+        @Nullable String next) {}

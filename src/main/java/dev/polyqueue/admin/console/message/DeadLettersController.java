@@ -1,0 +1,43 @@
+package dev.polyqueue.admin.console.message;
+
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Counts dead letters by source queue and by the value of an attribute, such as an error type. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+@RequestMapping(QueueReference.PATH + "/dead-letters")
+class DeadLettersController {
+
+    private final DeadLetterCountService deadLetters;
+
+    DeadLettersController(DeadLetterCountService deadLetters) {
+this.deadLetters = deadLetters;
+}
+
+    /**
+     * Counts dead letters by source and cause. One request counts for a quarter of a second. While the response has
+     * {@code next}, repeat the request with that value as {@code after}, and add up the counts. To redrive what was
+     * counted, use {@code createTask} with {@code source} and {@code attribute.<name>}.
+     *
+     * @param group a consumer group or dead-letter group. By default, the primary consumer group
+     * @param by the name of the attribute that holds the cause. By default, messages are counted by source only
+     * @param after the value of {@code next} in the previous response
+     */
+    @GetMapping
+    CompletableFuture<DeadLetterCounts> countDeadLetters(
+            QueueReference reference,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestParam(required = false) @Nullable String by,
+            @RequestParam(required = false) @Nullable String after) {
+return deadLetters.count(reference, group, by, after);
+}
+}

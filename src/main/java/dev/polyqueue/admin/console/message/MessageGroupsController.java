@@ -1,0 +1,46 @@
+package dev.polyqueue.admin.console.message;
+
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.concurrent.CompletableFuture;
+import org.hibernate.validator.constraints.Range;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows the message groups of FIFO queues, and the messages that block them. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+@RequestMapping(QueueReference.PATH + "/message-groups")
+class MessageGroupsController {
+
+    private final MessageGroupService groups;
+
+    MessageGroupsController(MessageGroupService groups) {
+this.groups = groups;
+}
+
+    /**
+     * Lists the message groups of a FIFO queue. A message group is blocked while its first message is hidden, that is,
+     * in flight or delayed.
+     *
+     * @param text a part of the name, ignoring case
+     * @param blocked whether to list only those that are blocked
+     * @param order {@code oldest}, or {@code received} for those whose first message was received most often
+     * @param after the value of {@code next} in the previous response
+     * @param limit the maximum number of entries in the response
+     */
+    @GetMapping
+    CompletableFuture<MessageGroupPage> listMessageGroups(
+            QueueReference reference,
+            @RequestParam(name = "search", defaultValue = "") String text,
+            @RequestParam(defaultValue = "false") boolean blocked,
+            @RequestParam(defaultValue = "oldest") MessageGroupSort order,
+            @RequestParam(defaultValue = "0") long after,
+            @RequestParam(defaultValue = "50") @Range(min = 1, max = 500) int limit) {
+return groups.list(reference, text, blocked, order, after, limit);
+}
+}

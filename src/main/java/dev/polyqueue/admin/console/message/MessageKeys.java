@@ -1,0 +1,59 @@
+package dev.polyqueue.admin.console.message;
+
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between the position of a message and its {@code key} in requests and responses:
+ * {@code bucket.visibleAt.id}, followed in a FIFO queue by {@code .sequence.group}, with the message group in Base64.
+ */
+public final class MessageKeys {
+
+    private static final Pattern KEY = Pattern.compile(
+            "(-?[0-9]{1,10})\\.(-?[0-9]{1,19})\\.([0-9]{1,19})(?:\\.([0-9]{1,19})\\.([A-Za-z0-9_-]+))?");
+
+private MessageKeys() {}
+
+    public static String format(MessagePosition position) {
+        String key = position.bucket() + "." + position.visibleAt() + "." + position.id();
+        return position.messageGroup().isEmpty()
+                ? key
+                : key + "." + position.sequence() + "."
+                        + Base64.getUrlEncoder()
+                                .withoutPadding()
+                                .encodeToString(position.messageGroup().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** @throws InvalidRequestException if the key is malformed */
+    public static MessagePosition parse(String key) {
+        return parse("The key of a message", key);
+    }
+
+    /** Parses the parameter {@code after}; null stands for the first page. */
+    static @Nullable MessagePosition parseCursor(@Nullable String after) {
+        return after == null ? null : parse("after", after);
+    }
+
+    private static MessagePosition parse(String name, String key) {
+        Matcher parts = KEY.matcher(key);
+        if (parts.matches()) {
+            try {
+                String group = parts.group(5);
+                return new MessagePosition(
+                        Integer.parseInt(parts.group(1)),
+                        Long.parseLong(parts.group(2)),
+                        Long.parseLong(parts.group(3)),
+                        group == null ? 0 : Long.parseLong(parts.group(4)),
+                        group == null ? "" : new String(Base64.getUrlDecoder().decode(group), StandardCharsets.UTF_8));
+            } catch (IllegalArgumentException invalid) {
+                // refused below
+            }
+        }
+        throw new InvalidRequestException(name + " must come from an earlier response, but is " + key);
+    }
+}

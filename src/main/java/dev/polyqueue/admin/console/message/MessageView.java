@@ -1,0 +1,288 @@
+package dev.polyqueue.admin.console.message;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageState;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message as the console shows it.
+ *
+ * @param id the ID that clients of its API see
+ * @param key identifies the message in requests. It changes with each receive, but older keys remain valid
+ * @param state {@code gone} if the message is only in the history
+ * @param body in a list, at most the first 300 characters. Absent unless requested
+ * @param decodedBody the content of the body's Base64 or envelope, truncated like {@code body}; absent if it has
+ *     neither
+ * @param excerpt in a search result, the part of the decoded or original body around the first match
+ * @param fields in a list, the values of the requested JSON fields by path, each at most 300 characters
+ * @param binary whether {@code body} is Base64 because the body is not text
+ * @param size the size of the whole body in bytes
+ * @param visibleAt when the message becomes or became visible
+ * @param deduplicationId absent in a list
+ * @param deadLetterSource the queue that it was dead-lettered from
+ * @param attributes the attributes that the sender set; absent in a list
+ * @param systemAttributes the attributes that the API set; absent in a list
+ * @param history the events of the message; absent in a list, and if the test tools are off
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record MessageView(
+        String id,
+        String key,
+        State state,
+        @Nullable String body,
+        @Nullable String decodedBody,
+        @Nullable String excerpt,
+        @Nullable Map<String, String> fields,
+        @Nullable Boolean binary,
+        @Nullable Long size,
+        @Nullable Instant sent,
+        @Nullable Instant visibleAt,
+        @Nullable Integer receiveCount,
+        @Nullable Instant firstReceived,
+        @Nullable String messageGroup,
+        @Nullable String deduplicationId,
+        @Nullable String channel,
+        @Nullable Integer priority,
+        @Nullable String deadLetterSource,
+        @Nullable List<AttributeView> attributes,
+        @Nullable Map<String, String> systemAttributes,
+        @Nullable List<EventView> history) {
+
+    /** The system attributes of SQS and MNS that have fields of their own here. */
+    private static final String GROUP = "MessageGroupId";
+
+    private static final String DEDUPLICATION = "MessageDeduplicationId";
+    private static final String PRIORITY = "Priority";
+
+    /** The number of body characters that a list shows. */
+    public static final int PREVIEW_LENGTH = 300;
+
+    public enum State {
+        @JsonProperty("visible") VISIBLE,
+        @JsonProperty("inFlight") IN_FLIGHT,
+        @JsonProperty("delayed") DELAYED,
+        @JsonProperty("gone") GONE;
+
+        static State of(MessageState state) {
+            return switch (state) {
+                case IN_FLIGHT -> IN_FLIGHT;
+                case DELAYED -> DELAYED;
+                default -> VISIBLE;
+            };
+        }
+    }
+
+    /** @param value in Base64 if it is binary */
+    public record AttributeView(String name, String type, String value, boolean binary) {
+
+        static AttributeView of(Attribute attribute) {
+            return new AttributeView(attribute.name(), attribute.type(), attribute.textOrBase64(), attribute.binary());
+        }
+    }
+
+    /** @param now the time on the account's clock */
+    public static MessageView inList(String id, FoundMessage found, long now) {
+        return of(id, found, now, PREVIEW_LENGTH, decodedPreview(found.message().body()), null, null, null, null, null);
+    }
+
+    /** Includes the excerpt and the JSON fields that the filter asks for. */
+    static MessageView inList(String id, FoundMessage found, long now, MessageFilter filter) {
+        byte[] body = found.message().body();
+        Map<String, String> fields = fields(body, filter.fields());
+        TextSearch searched = filter.searched();
+        String excerpt = searched == null ? null : searched.excerpt(body);
+        return of(
+                id,
+                found,
+                now,
+                PREVIEW_LENGTH,
+                decodedPreview(body),
+                excerpt,
+                filter.fields().isEmpty() ? null : fields,
+                null,
+                null,
+                null);
+    }
+
+    /** @param now the time on the account's clock */
+    static MessageView complete(
+            String id, FoundMessage found, long now, boolean withBody, @Nullable List<EventView> history) {
+        Message message = found.message();
+        return of(
+                id,
+                found,
+                now,
+                withBody ? Integer.MAX_VALUE : 0,
+                withBody ? MessageBodies.decoded(message.body()) : null,
+                null,
+                null,
+                attributes(message),
+                systemAttributes(message),
+                withoutMessage(history));
+    }
+
+    /** The complete message without its decoded body and history, for an export file. */
+    public static MessageView exported(String id, FoundMessage found, long now) {
+        Message message = found.message();
+        return of(
+                id,
+                found,
+                now,
+                Integer.MAX_VALUE,
+                null,
+                null,
+                null,
+                attributes(message),
+                systemAttributes(message),
+                null);
+    }
+
+    /** Returns the truncated values of the JSON fields at the given paths. Missing fields are left out. */
+    public static Map<String, String> fields(byte[] body, List<String> paths) {
+        Map<String, String> fields = new TreeMap<>();
+        for (String path : paths) {
+            MessageBodies.fields(body, path).stream()
+                    .findFirst()
+                    .ifPresent(value -> fields.put(path, truncate(value, PREVIEW_LENGTH)));
+        }
+        return fields;
+    }
+
+    private static List<AttributeView> attributes(Message message) {
+        return message.attributes().user().stream().map(AttributeView::of).toList();
+    }
+
+    private static @Nullable String decodedPreview(byte[] body) {
+        String decoded = MessageBodies.decoded(body);
+        return decoded == null ? null : truncate(decoded, PREVIEW_LENGTH);
+    }
+
+    private static Map<String, String> systemAttributes(Message message) {
+        Map<String, String> others = new TreeMap<>(message.attributes().system());
+        others.keySet().removeAll(List.of(GROUP, DEDUPLICATION, PRIORITY));
+        return others;
+    }
+
+    /** A message that is no longer in the queue. */
+    static MessageView gone(String id, MessagePosition position, List<EventView> history) {
+        String body = history.stream()
+                .map(EventView::body)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        return new MessageView(
+                id,
+                MessageKeys.format(position),
+                State.GONE,
+                body,
+                body == null ? null : MessageBodies.decoded(body.getBytes(StandardCharsets.UTF_8)),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                withoutMessage(history));
+    }
+
+    private static @Nullable List<EventView> withoutMessage(@Nullable List<EventView> history) {
+        return history == null
+                ? null
+                : history.stream().map(EventView::withoutMessage).toList();
+    }
+
+    private static MessageView of(
+            String id,
+            FoundMessage found,
+            long now,
+            int maxCharacters,
+            @Nullable String decodedBody,
+            @Nullable String excerpt,
+            @Nullable Map<String, String> fields,
+            @Nullable List<AttributeView> attributes,
+            @Nullable Map<String, String> systemAttributes,
+            @Nullable List<EventView> history) {
+        Message message = found.message();
+        String text = text(message.body(), message.body().length < found.size());
+        String body = text == null ? Base64.getEncoder().encodeToString(message.body()) : text;
+        return new MessageView(
+                id,
+                MessageKeys.format(found.position()),
+                State.of(found.state(now)),
+                maxCharacters == 0 ? null : truncate(body, maxCharacters),
+                decodedBody,
+                excerpt,
+                fields,
+                text == null ? true : null,
+                found.size(),
+                Instant.ofEpochMilli(message.sentAt()),
+                Instant.ofEpochMilli(found.position().visibleAt()),
+                found.receiveCount(),
+                found.firstReceivedAt() == 0 ? null : Instant.ofEpochMilli(found.firstReceivedAt()),
+                messageGroup(message),
+                attributes == null ? null : message.attributes().system().get(DEDUPLICATION),
+                message.channel() == null ? null : message.channel().name(),
+                priority(message),
+                message.deadLetterSource(),
+                attributes,
+                systemAttributes,
+                history);
+    }
+
+    /** The message group, which messages of standard queues can have too; null if there is none. */
+    static @Nullable String messageGroup(Message message) {
+        String given = message.attributes().system().get(GROUP);
+        return given == null ? message.messageGroup() : given;
+    }
+
+    private static @Nullable Integer priority(Message message) {
+        String inFifoQueue = message.attributes().system().get(PRIORITY);
+        if (inFifoQueue != null) {
+            return Integer.valueOf(inFifoQueue);
+        }
+        return message.priority() == 0 ? null : message.priority();
+    }
+
+    /** Decodes a body as UTF-8; null if it is not text. A truncated body may end within a character. */
+    private static @Nullable String text(byte[] body, boolean truncated) {
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        CharBuffer text = CharBuffer.allocate(body.length);
+        boolean valid = !decoder.decode(ByteBuffer.wrap(body), text, !truncated).isError();
+        return valid ? text.flip().toString() : null;
+    }
+
+    /** Truncates a text without splitting a surrogate pair. */
+    public static String truncate(String text, int maxCharacters) {
+        if (text.length() <= maxCharacters) {
+            return text;
+        }
+        boolean splits = Character.isHighSurrogate(text.charAt(maxCharacters - 1));
+        return text.substring(0, splits ? maxCharacters - 1 : maxCharacters);
+    }
+}

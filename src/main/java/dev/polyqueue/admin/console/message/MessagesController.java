@@ -1,0 +1,73 @@
+package dev.polyqueue.admin.console.message;
+
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows messages without receiving them. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+@RequestMapping(QueueReference.PATH + "/messages")
+class MessagesController {
+
+    private final MessageBrowseService messages;
+
+    MessagesController(MessageBrowseService messages) {
+this.messages = messages;
+}
+
+    /**
+     * Lists or searches messages without receiving them. Messages can also be selected by a field of a JSON body, such
+     * as {@code body.customer.id=42}, and by a message attribute, such as {@code attribute.color=red}, or
+     * {@code withoutAttribute=color}. {@code withoutSource=true} selects those that were never dead-lettered. Texts and
+     * fields are also found inside Base64, JSON in a string, and the envelopes of SNS, MNS, CloudEvents and Celery.
+     * {@code field=customer.id,total} returns the values of up to 10 fields.
+     *
+     * <p>Up to 10,000 messages are sorted by the time of sending. More are listed by priority or channel, and then by
+     * when they become visible. FIFO queues are listed by message group.
+     *
+     * <p>A long search returns its results so far, possibly none, after a quarter of a second. While the response has
+     * {@code next}, repeat the request with that value as {@code after}.
+     *
+     * @param group a consumer group or dead-letter group. By default, the primary consumer group
+     * @param after the value of {@code next} in the previous response
+     * @param limit the maximum number of entries in the response
+     */
+    @GetMapping
+    CompletableFuture<MessagePage> listMessages(
+            QueueReference reference,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(defaultValue = "50") @Range(min = 1, max = MessageBrowseService.MAX_PAGE) int limit) {
+return messages.list(reference, parameters, group, after, limit);
+}
+
+    /**
+     * Shows a message without receiving it. If the test tools are on, the response includes the message's history, and
+     * deleted messages are found too.
+     *
+     * @param key the {@code key} of a message from {@code listMessages}
+     * @param group a consumer group or dead-letter group. By default, the primary consumer group
+     * @param body whether to include the body
+     */
+    @GetMapping("/{message}")
+    CompletableFuture<MessageView> showMessage(
+            QueueReference reference,
+            @PathVariable("message") String key,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestParam(defaultValue = "true") boolean body) {
+return messages.show(reference, key, group, body);
+}
+}

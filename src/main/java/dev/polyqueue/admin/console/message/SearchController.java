@@ -1,0 +1,46 @@
+package dev.polyqueue.admin.console.message;
+
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Searches one consumer group after another, until the page is full or the time is up. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+class SearchController {
+
+    private final AllQueuesSearchService search;
+
+    SearchController(AllQueuesSearchService search) {
+this.search = search;
+}
+
+    /**
+     * Searches the messages of all queues without receiving them. They are selected as in {@code listMessages}, by
+     * {@code search}, {@code body.<path>}, {@code attribute.<name>} and so on. {@code listTail} finds those that were
+     * consumed.
+     *
+     * <p>A long search returns its results so far, possibly none, within a second. While the response has {@code next},
+     * repeat the request with that value as {@code after}.
+     *
+     * @param account an account, or {@code default} for the default accounts. By default, all
+     * @param after the value of {@code next} in the previous response
+     * @param limit the maximum number of entries in the response
+     */
+    @GetMapping("/_polyqueue/search")
+    CompletableFuture<SearchResults> searchAllQueues(
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable String account,
+            @RequestParam(defaultValue = "0") String after,
+            @RequestParam(defaultValue = "50") @Range(min = 1, max = MessageBrowseService.MAX_PAGE) int limit) {
+return search.search(parameters, account, after, limit);
+}
+}

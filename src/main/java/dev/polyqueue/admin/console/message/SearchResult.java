@@ -1,0 +1,29 @@
+package dev.polyqueue.admin.console.message;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message with its queue.
+ *
+ * @param queue the name of the queue
+ * @param key identifies the queue in its account
+ * @param group selects the consumer group or dead-letter group in requests; absent if it is the primary one
+ * @param consumerGroup the display name of the consumer group, or for a dead letter, of the group that it came
+ *     from; absent if the queue has only one
+ * @param dead whether it is in a dead-letter queue
+ * @param now the time on the account's clock
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record SearchResult(
+        String api,
+        String account,
+        String region,
+        String queue,
+        String key,
+        @Nullable String group,
+        @Nullable String consumerGroup,
+        boolean dead,
+        Instant now,
+        MessageView message) {}

@@ -1,0 +1,202 @@
+package dev.polyqueue.admin.console.queue;
+
+import dev.polyqueue.admin.console.catalog.AccountFilter;
+import dev.polyqueue.admin.console.catalog.QueueApi;
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.queue.QueueOrder.Position;
+import dev.polyqueue.admin.console.task.TaskView;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.redrive.MoveTask;
+import dev.polyqueue.engine.redrive.MoveTaskService;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Reads and changes the queues of all APIs on behalf of the console. */
+@Service
+@ConditionalOnConsole
+class ConsoleQueueService {
+    private static final Duration COUNT_TIMEOUT = Duration.ofMillis(200);
+    private static final int MAX_TASKS = 5;
+
+    private final QueueCatalog catalog;
+    private final QueueCounts counts;
+    private final QueueService queues;
+    private final MessageService messages;
+    private final MoveTaskService redrives;
+    private final BulkTaskService tasks;
+    private final Clocks clocks;
+    private final ApiNames apis;
+
+    ConsoleQueueService(
+            QueueCatalog catalog,
+            QueueCounts counts,
+            QueueService queues,
+            MessageService messages,
+            MoveTaskService redrives,
+            BulkTaskService tasks,
+            Clocks clocks,
+            ApiNames apis) {
+        this.catalog = catalog;
+        this.counts = counts;
+        this.queues = queues;
+        this.messages = messages;
+        this.redrives = redrives;
+        this.tasks = tasks;
+        this.clocks = clocks;
+        this.apis = apis;
+    }
+
+    QueuePage list(
+            String search,
+            @Nullable QueueApi api,
+            @Nullable String account,
+            QueueOrder sort,
+            boolean empty,
+            @Nullable String after,
+            int limit) {
+        AccountFilter accounts = AccountFilter.of(account, apis);
+        Map<Long, Depth> depths = counts.latest();
+        NavigableMap<Position, Entry> all = counts.sorted(
+                catalog.all().stream()
+                        .filter(entry -> entry.isNamedLike(search))
+                        .filter(entry -> api == null || api.provider() == entry.queue().key().provider())
+                        .filter(entry -> accounts.includes(entry.queue().account()))
+                        .filter(entry ->
+                                empty || !isEmpty(depths.get(entry.queue().id()))),
+                sort,
+                depths);
+        Map<Position, Entry> rest = after == null ? all : all.tailMap(Position.parse(after), false);
+        List<Map.Entry<Position, Entry>> page =
+                rest.entrySet().stream().limit(limit + 1L).toList();
+        return new QueuePage(
+                page.stream()
+                        .limit(limit)
+                        .map(Map.Entry::getValue)
+                        .map(entry ->
+                                QueueView.of(entry, depths.get(entry.queue().id()), counts))
+                        .toList(),
+                all.size(),
+                page.size() <= limit ? null : page.get(limit - 1).getKey().cursor());
+    }
+
+    private static boolean isEmpty(@Nullable Depth depth) {
+        return depth != null && depth.total() == 0;
+    }
+
+    CompletableFuture<QueueDetails> details(QueueReference reference) {
+Queue queue = catalog.find(reference);
+Entry entry = catalog.currentEntry(queue);
+MoveTask redrive = redrives.latest(queue, 1).stream().findFirst().orElse(null);
+List<TaskView> latestTasks = tasks.latest(queue, MAX_TASKS).stream().map(task -> TaskView.of(task, clocks.service().now())).toList();
+Depth cached = counts.latest().get(queue.id());
+return consumerGroups(queue).thenApply(groups -> QueueDetails.of(
+QueueView.of(entry, currentDepth(queue, groups, cached), counts), queue, apis.of(queue), clocks.now(queue.account()), groups, latestTasks, redrive));
+}
+
+private CompletableFuture<List<ConsumerGroupView>> consumerGroups(Queue queue) {
+List<CompletableFuture<ConsumerGroupView>> groups = queue.allConsumerGroups().stream()
+.map(group -> counts.ofGroup(queue, group, COUNT_TIMEOUT).thenApply(counted -> ConsumerGroupView.of(displayName(queue, group), group, counted))).toList();
+return CompletableFuture.allOf(groups.toArray(CompletableFuture[]::new)).thenApply(done -> groups.stream().map(CompletableFuture::join).toList());
+}
+
+    private @Nullable String displayName(Queue queue, ConsumerGroup consumerGroup) {
+        return apis.of(queue) instanceof ConsumerGroupActions actions && !consumerGroup.isDeadLetterGroup()
+                ? actions.groupName(queue, consumerGroup)
+                : null;
+    }
+
+    /** Adds up the counts of the consumer groups. Returns the cached depth if any of them has not been counted yet. */
+    private static @Nullable Depth currentDepth(Queue queue, List<ConsumerGroupView> groups, @Nullable Depth cached) {
+        long visible = 0;
+        long inFlight = 0;
+        long delayed = 0;
+        long deadLetters = 0;
+        for (ConsumerGroupView group : groups) {
+            MessageCounts counted = group.counts();
+            if (counted == null) {
+                return cached;
+            }
+            if (group.deadLettersOf() == null) {
+                visible += counted.visible();
+                inFlight += counted.inFlight();
+                delayed += counted.delayed();
+            } else {
+                deadLetters += counted.visible() + counted.inFlight() + counted.delayed();
+            }
+        }
+        boolean isEmpty = visible + inFlight + delayed + deadLetters == 0;
+        long oldest = cached == null || isEmpty ? -1 : cached.oldestSentAt();
+        long blocked = cached == null || isEmpty ? 0 : cached.blockedMessageGroups();
+        long noisy = cached == null || isEmpty ? 0 : cached.noisyMessageGroups();
+        return new Depth(queue.id(), queue.key(), visible, inFlight, delayed, deadLetters, blocked, noisy, oldest);
+    }
+
+    QueueView create(
+            QueueApi api,
+            @Nullable String account,
+            @Nullable String region,
+            Map<String, @Nullable Object> attributes) {
+QueueKey created = apis.of(api.provider()).create(apis.of(api.provider()).owner(account, region), attributes);
+catalog.refresh();
+Queue queue = catalog.find(new QueueReference(created.name(), api, created.account(), created.region()));
+return QueueView.of(catalog.currentEntry(queue), null, counts);
+}
+
+    void change(QueueReference reference, Map<String, @Nullable Object> attributes) {
+        Queue queue = catalog.findToChange(reference);
+        apis.of(queue).change(queue, attributes);
+        catalog.refresh();
+    }
+
+    void delete(QueueReference reference) {
+        Queue queue = catalog.findToChange(reference);
+        apis.of(queue).delete(queue, queues);
+        catalog.refresh();
+    }
+
+    void purge(QueueReference reference, @Nullable String group) {
+        Queue queue = catalog.findToChange(reference);
+        if (group == null) {
+            queues.purge(queue.key());
+        } else {
+            String chosen = QueueCatalog.consumerGroup(queue, group).name();
+            queues.purge(queue.key(), each -> each.name().equals(chosen));
+        }
+    }
+
+    RedriveView startRedrive(QueueReference reference) {
+        Queue queue = catalog.findToChange(reference);
+        Entry entry = catalog.currentEntry(queue);
+        if (entry.sources().isEmpty()) {
+            throw new InvalidRequestException(entry.name() + " is not the dead-letter queue of any queue");
+        }
+        long toMove = messages.counts(queue, queue.primary()).join().visible();
+        return redrives.start(queue, null, null, toMove)
+                .map(RedriveView::of)
+                .orElseThrow(
+                        () -> InvalidRequestException.conflict("A redrive of " + entry.name() + " is already running"));
+    }
+
+    void stopRedrive(QueueReference reference) {
+        redrives.latest(catalog.findToChange(reference), 1).forEach(task -> redrives.cancel(task.id()));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.polyqueue.admin.console.queue;
+
+import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
+import dev.polyqueue.admin.console.queue.QueueOrder.Position;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.metrics.DepthCache;
+import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
+import dev.polyqueue.platform.metrics.MessageEventCounts;
+import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Duration;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * The message counts of all queues. Counting a million messages is slow, so requests wait only briefly and then use the
+ * previous counts.
+ */
+@Component
+@ConditionalOnConsole
+public final class QueueCounts {
+
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
+    private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final DepthCache depths;
+private final MessageService messages;
+    private final MessageEventCounts events;
+    private final Clocks clocks;
+    private CompletableFuture<Map<Long, Depth>> running = CompletableFuture.completedFuture(Map.of());
+    private long startedAt;
+    private @Nullable Snapshot counted;
+    private volatile Map<Long, Depth> latest = Map.of();
+
+    QueueCounts(DepthCache depths, MessageService messages, MessageEventCounts events, Clocks clocks) {
+        this.depths = depths;
+this.messages = messages;
+this.events = events;
+this.clocks = clocks;
+    }
+
+    /** The latest counts by queue ID. New queues may be missing. */
+    public Map<Long, Depth> latest() {
+        CompletableFuture<Map<Long, Depth>> count;
+        long wait;
+        synchronized (this) {
+            if (running.isDone()) {
+                running = CompletableFuture.supplyAsync(this::count);
+                startedAt = System.nanoTime();
+            }
+            count = running;
+            wait = startedAt + MAX_WAIT_NANOS - System.nanoTime();
+        }
+        return wait <= 0
+                ? count.getNow(latest)
+                : count.copy()
+                        .completeOnTimeout(latest, wait, TimeUnit.NANOSECONDS)
+                        .join();
+    }
+
+    private Map<Long, Depth> count() {
+        Snapshot snapshot = depths.snapshot(MAX_AGE).orElse(null);
+        if (snapshot != null && snapshot != counted) {
+            counted = snapshot;
+            latest = snapshot.depths().stream().collect(Collectors.toMap(Depth::queueId, depth -> depth));
+        }
+        return latest;
+    }
+
+    /** Sorts queues by the given counts. */
+    public NavigableMap<Position, Entry> sorted(Stream<Entry> entries, QueueOrder order, Map<Long, Depth> counted) {
+        long now = clocks.service().now();
+        NavigableMap<Position, Entry> sorted = new TreeMap<>();
+        entries.forEach(entry ->
+                sorted.put(order.position(entry, counted.get(entry.queue().id()), now), entry));
+        return sorted;
+    }
+
+    /** The number of events of one kind in a queue since this server started. */
+    long events(Event event, long queueId) {
+        return events.count(event, queueId);
+    }
+
+    /** Counts a consumer group's messages. After the timeout the result is null, and a later call gets the count. */
+    public CompletableFuture<@Nullable MessageCounts> ofGroup(Queue queue, ConsumerGroup consumerGroup, Duration timeout) {
+        CompletableFuture<@Nullable MessageCounts> count = messages.counts(queue, consumerGroup).thenApply(counted -> counted);
+        return count.completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.polyqueue.admin.console.queue;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.polyqueue.admin.console.task.TaskView;
+import dev.polyqueue.api.OutgoingMessage.Field;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.redrive.MoveTask;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue with its settings, consumer groups and tasks. Durations are in seconds.
+ *
+ * @param now the time on the account's clock
+ * @param attributes the attributes that clients see, by their names in the API
+ * @param messageFields the message fields that the queue supports besides the body and attributes
+ * @param attributeTypes the types of message attributes; empty if attributes are untyped
+ * @param tasks the latest bulk tasks, newest first
+ * @param redrive the latest redrive of its messages; absent if there was none
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record QueueDetails(
+        @JsonUnwrapped QueueView queue,
+        Instant now,
+        Instant created,
+        Instant modified,
+        long visibilityTimeout,
+        long delay,
+        long retention,
+        long receiveWait,
+        int maximumMessageSize,
+        @Nullable Integer maxReceiveCount,
+        Map<String, String> attributes,
+        Map<String, String> tags,
+        List<ConsumerGroupView> groups,
+        Set<Field> messageFields,
+        List<String> attributeTypes,
+        List<TaskView> tasks,
+        @Nullable RedriveView redrive) {
+
+    static QueueDetails of(
+            QueueView view,
+            Queue queue,
+            QueueAdminAdapter api,
+            long now,
+            List<ConsumerGroupView> groups,
+            List<TaskView> tasks,
+            @Nullable MoveTask redrive) {
+        var settings = queue.settings();
+        int maxReceiveCount = queue.maxReceiveCount(queue.primary());
+        return new QueueDetails(
+                view,
+                Instant.ofEpochMilli(now),
+                Instant.ofEpochMilli(queue.createdAt()),
+                Instant.ofEpochMilli(queue.modifiedAt()),
+                settings.visibilityTimeout().toSeconds(),
+                settings.delay().toSeconds(),
+                settings.retention().toSeconds(),
+                settings.receiveWait().toSeconds(),
+                settings.maximumMessageSize(),
+                maxReceiveCount == 0 ? null : maxReceiveCount,
+                api.attributes(queue),
+                queue.definition().tags(),
+                groups,
+                api.messageFields(queue),
+                api.attributeTypes(),
+                tasks,
+                redrive == null ? null : RedriveView.of(redrive));
+    }
+}

@@ -1,0 +1,70 @@
+package dev.polyqueue.admin.console.queue;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue with its message counts.
+ *
+ * @param key identifies the queue in its account. It differs from the name only in OCI Queue
+ * @param visible how many messages can be received; like the other counts, absent until the queue has been counted
+ * @param deadLetters how many messages are in the dead-letter groups of the queue itself
+ * @param blockedMessageGroups how many message groups are blocked by a hidden first message; only in FIFO queues
+ * @param oldest when the oldest message was sent; absent if there is none. It is converted from the account's clock to
+ *     real time, so that it gives the message's age
+ * @param deadLetterQueue the name of its dead-letter queue
+ * @param sources the names of the queues whose dead-letter queue it is
+ * @param sent how many messages were sent to it since this server started
+ * @param received how many were received since then; every receive counts
+ * @param deleted how many were deleted since then
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record QueueView(
+        String api,
+        String account,
+        String region,
+        String name,
+        String key,
+        boolean fifo,
+        @Nullable Long visible,
+        @Nullable Long inFlight,
+        @Nullable Long delayed,
+        @Nullable Long deadLetters,
+        @Nullable Long blockedMessageGroups,
+        @Nullable Instant oldest,
+        @Nullable String deadLetterQueue,
+        List<String> sources,
+        long sent,
+        long received,
+        long deleted) {
+
+    public static QueueView of(Entry entry, @Nullable Depth depth, QueueCounts counts) {
+        Queue queue = entry.queue();
+        Redrive redrive = queue.settings().redrive();
+        return new QueueView(
+                queue.key().provider().queueApi().name(),
+                queue.key().account(),
+                queue.key().region(),
+                entry.name(),
+                queue.key().name(),
+                queue.isFifo(),
+                depth == null ? null : depth.visible(),
+                depth == null ? null : depth.inFlight(),
+                depth == null ? null : depth.delayed(),
+                depth == null ? null : depth.deadLetters(),
+                depth == null || !queue.isFifo() ? null : depth.blockedMessageGroups(),
+                depth == null || depth.oldestSentAt() < 0 ? null : Instant.ofEpochMilli(depth.oldestSentAt()),
+                redrive == null ? null : redrive.deadLetterQueue(),
+                entry.sources(),
+                counts.events(Event.SENT, queue.id()),
+                counts.events(Event.RECEIVED, queue.id()),
+                counts.events(Event.DELETED, queue.id()));
+    }
+}

@@ -1,0 +1,132 @@
+package dev.polyqueue.admin.console.queue;
+
+import dev.polyqueue.admin.console.catalog.QueueApi;
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PatchMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Lists, creates, changes, purges, redrives and deletes queues. */
+@Tag(name = "Queues")
+@RestController
+@ConditionalOnConsole
+@RequestMapping("/_polyqueue/queues")
+class QueuesController {
+
+    private final ConsoleQueueService queues;
+
+    QueuesController(ConsoleQueueService queues) {
+this.queues = queues;
+}
+
+    /**
+     * Lists the queues of all APIs. With many messages, the counts may be a few seconds old, or missing at first.
+     *
+     * @param search a part of the name, ignoring case
+     * @param api the API of the queues. By default, all
+     * @param account an account, or {@code default} for the default accounts. By default, all
+     * @param sort {@code name}; {@code worst} for dead letters, then blocked message groups, then the age of the oldest
+     *     message, then the backlog; {@code oldest}; or the highest count of {@code visible}, {@code inFlight} or
+     *     {@code delayed} first
+     * @param empty whether to include queues without messages
+     * @param after the value of {@code next} in the previous response
+     * @param limit the maximum number of entries in the response
+     */
+    @GetMapping
+    QueuePage listQueues(
+            @RequestParam(defaultValue = "") String search,
+            @RequestParam(required = false) @Nullable QueueApi api,
+            @RequestParam(required = false) @Nullable String account,
+            @RequestParam(defaultValue = "name") QueueOrder sort,
+            @RequestParam(defaultValue = "true") boolean empty,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(defaultValue = "100") @Range(min = 1, max = 1_000) int limit) {
+return queues.list(search, api, account, sort, empty, after, limit);
+}
+
+    /** Shows a queue with its settings. */
+    @GetMapping("/{queue}")
+    CompletableFuture<QueueDetails> showQueue(QueueReference reference) {
+return queues.details(reference);
+}
+
+    /**
+     * Creates a queue. The body has the format of a queue in a queue file ({@code docs/queues-from-a-file.md}), and is
+     * checked by the rules of the queue's API.
+     *
+     * @param api the API of the new queue
+     * @param account by default, the API's default account
+     * @param region by default, the API's default region
+     * @param attributes as in a queue file, including the name
+     */
+    @PostMapping
+    @ResponseStatus(HttpStatus.CREATED)
+    QueueView addQueue(
+            @RequestParam(defaultValue = "SQS") QueueApi api,
+            @RequestParam(required = false) @Nullable String account,
+            @RequestParam(required = false) @Nullable String region,
+            @RequestBody Map<String, @Nullable Object> attributes) {
+return queues.create(api, account, region, attributes);
+}
+
+    /**
+     * Changes the attributes and tags of a queue. The body has the format of a queue in a queue file
+     * ({@code docs/queues-from-a-file.md}). Omitted attributes keep their values. Unlike in a file, {@code tags}
+     * replaces all existing tags. If any value is invalid, nothing changes.
+     *
+     * @param attributes as in a queue file, without the name
+     */
+    @PatchMapping("/{queue}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void changeQueue(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
+queues.change(reference, attributes);
+}
+
+    /** Deletes a queue with all its messages. */
+    @DeleteMapping("/{queue}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeQueue(QueueReference reference) {
+queues.delete(reference);
+}
+
+    /**
+     * Deletes all messages of a queue.
+     *
+     * @param group the only consumer group or dead-letter group to purge
+     */
+    @PostMapping("/{queue}/purge")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void emptyQueue(QueueReference reference, @RequestParam(required = false) @Nullable String group) {
+queues.purge(reference, group);
+}
+
+    /**
+     * Returns dead letters to the queues that they came from. Runs in the background. {@code showQueue} reports the
+     * progress.
+     */
+    @PostMapping("/{queue}/redrive")
+    @ResponseStatus(HttpStatus.CREATED)
+    RedriveView startRedrive(QueueReference reference) {
+return queues.startRedrive(reference);
+}
+
+    /** Stops the redrive if one is running. Messages that were moved stay moved. */
+    @DeleteMapping("/{queue}/redrive")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void stopRedrive(QueueReference reference) {
+queues.stopRedrive(reference);
+}
+}

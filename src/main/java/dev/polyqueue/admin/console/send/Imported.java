@@ -1,0 +1,25 @@
+package dev.polyqueue.admin.console.send;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.api.OutgoingMessage.Field;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of an import.
+ *
+ * @param sent how many messages were stored
+ * @param refused how many lines were not sent because the message was invalid or a duplicate
+ * @param refusals the first 1,000 refused lines, with the reasons
+ * @param leftOut the fields that were dropped because this queue does not support them
+ * @param stoppedAt the first line that was not sent because the database did not respond; absent if the import
+ *     finished
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record Imported(
+        int sent,
+        int refused,
+        List<Refusal> refusals,
+        Set<Field> leftOut,
+        @Nullable Integer stoppedAt) {}

@@ -1,0 +1,73 @@
+package dev.polyqueue.admin.console.send;
+
+import dev.polyqueue.admin.console.message.MessageView;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.SearchPage;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Produces the chunks of an export file, with one JSON message per line and no message twice. */
+final class MessageExport implements Supplier<CompletableFuture<Optional<byte[]>>> {
+
+    /** Reads the messages after a position, or the first ones. */
+    @FunctionalInterface
+    interface Source {
+        CompletableFuture<SearchPage> next(@Nullable MessagePosition after);
+    }
+
+    private static final Logger log = LoggerFactory.getLogger(MessageExport.class);
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final Source source;
+    private final Function<FoundMessage, Optional<MessageView>> view;
+    private final Set<Long> written = new HashSet<>();
+    private @Nullable MessagePosition position;
+    private boolean finished;
+
+    /** @param view converts a message for the file; empty to leave it out */
+    MessageExport(Source source, Function<FoundMessage, Optional<MessageView>> view) {
+        this.source = source;
+        this.view = view;
+    }
+
+    /** Returns the next chunk, which may have no lines. Returns an empty optional at the end of the file. */
+    @Override
+    public CompletableFuture<Optional<byte[]>> get() {
+        return finished
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : source.next(position).thenApplyAsync(this::lines).exceptionally(this::failure);
+    }
+
+    private Optional<byte[]> lines(SearchPage step) {
+        StringBuilder lines = new StringBuilder();
+        for (FoundMessage found : step.messages()) {
+            Optional<MessageView> message = view.apply(found);
+            if (message.isPresent() && written.add(found.message().id())) {
+                lines.append(JSON.writeValueAsString(message.get())).append('\n');
+            }
+        }
+        position = step.end();
+        finished = position == null;
+        return Optional.of(lines.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The status has already been sent, so only the last line can report the failure. */
+    private Optional<byte[]> failure(Throwable outage) {
+        log.debug("An export has failed", outage);
+        finished = true;
+        String line = JSON.writeValueAsString(
+                Map.of("error", "This file is incomplete, because the database did not respond. MessageExport it again"));
+        return Optional.of((line + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.polyqueue.admin.console.send;
+
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.message.MessageFilter;
+import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.admin.console.message.MessageView;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.engine.message.search.SearchPage;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Prepares the export of a consumer group's messages. */
+@Service
+@ConditionalOnConsole
+class MessageExportService {
+
+    private static final int MAX_PER_STEP = 500;
+
+    private final MessageSearchService search;
+    private final Clocks clocks;
+    private final ApiNames apis;
+
+    MessageExportService(MessageSearchService search, Clocks clocks, ApiNames apis) {
+        this.search = search;
+        this.clocks = clocks;
+        this.apis = apis;
+    }
+
+    /**
+     * Checks the parameters. No message is read until the export is asked for its first chunk.
+     *
+     * @param parameters the parameters of the request, see {@link MessageFilter}
+     * @param keys the comma-separated keys of the messages to export; null for all that match
+     */
+    MessageExport export(Queue queue, @Nullable String group, Map<String, String> parameters, @Nullable String keys) {
+        ConsumerGroup consumerGroup = QueueCatalog.consumerGroup(queue, group);
+        Map<String, String> criteria = new HashMap<>(parameters);
+        criteria.remove("messages");
+        MessageFilter filter = MessageFilter.of(criteria, apis.of(queue)).withOrder(SearchOrder.AT_LEAST_ONCE, true);
+        MessageExport.Source source = keys == null
+                ? after -> search.next(queue, consumerGroup, filter.criteria(), after, MAX_PER_STEP)
+                : selected(queue, consumerGroup, keys);
+        return new MessageExport(source, found -> view(queue, filter, found));
+    }
+
+    private MessageExport.Source selected(Queue queue, ConsumerGroup consumerGroup, String keys) {
+        List<MessagePosition> positions = Stream.of(keys.split(","))
+                .map(MessageKeys::parse)
+                .toList();
+        return after -> {
+            int next = after == null ? 0 : positions.indexOf(after) + 1;
+            MessagePosition end = next + 1 < positions.size() ? positions.get(next) : null;
+            return search.find(queue, consumerGroup, positions.get(next), true)
+                    .thenApply(found -> new SearchPage(found.stream().toList(), end, 1));
+        };
+    }
+
+    private Optional<MessageView> view(Queue queue, MessageFilter filter, FoundMessage found) {
+        return filter.exact().test(found.message())
+                ? Optional.of(MessageView.exported(
+                        apis.messageId(queue, found.message().id()), found, clocks.now(queue.account())))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.polyqueue.admin.console.send;
+
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.admin.console.send.Replacement.Original;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Sends a new message and then deletes the one that it replaces. */
+@Service
+@ConditionalOnConsole
+class MessageReplaceService {
+
+    private final QueueCatalog catalog;
+    private final MessageSearchService search;
+    private final MessageSender sender;
+    private final BulkTaskService tasks;
+
+    MessageReplaceService(QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTaskService tasks) {
+        this.catalog = catalog;
+        this.search = search;
+        this.sender = sender;
+        this.tasks = tasks;
+    }
+
+    Replacement replace(
+            QueueReference reference,
+            String key,
+            @Nullable String group,
+            boolean toSource,
+            OutgoingMessage message) {
+        MessagePosition position = MessageKeys.parse(key);
+        Queue queue = catalog.findToChange(reference);
+        ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
+        FoundMessage original = search.find(queue, chosen, position, false)
+                .join()
+                .filter(found -> found.position().equals(position))
+                .orElseThrow(() -> InvalidRequestException.conflict(
+                        "Somebody has received, moved or deleted the message meanwhile, so nothing was sent"));
+        QueueKey destination = toSource ? source(queue, chosen, original) : queue.key();
+        SendResult sent = sender.send(destination, List.of(message))
+                .join()
+                .get(0);
+        return new Replacement(
+                sent, destination.name(), sent.stored() ? delete(queue, chosen, position) : Original.KEPT);
+    }
+
+    private static QueueKey source(Queue queue, ConsumerGroup consumerGroup, FoundMessage message) {
+        String source = message.message().deadLetterSource();
+        if (source == null && !consumerGroup.isDeadLetterGroup()) {
+            throw new InvalidRequestException("The message was never dead-lettered, so it has no queue to return to");
+        }
+        return source == null ? queue.key() : queue.key().sibling(source);
+    }
+
+    private Original delete(Queue queue, ConsumerGroup consumerGroup, MessagePosition message) {
+        try {
+            return tasks.apply(queue, consumerGroup, BulkAction.DELETE, List.of(message))
+                                    .done()
+                            > 0
+                    ? Original.DELETED
+                    : Original.CHANGED;
+        } catch (EngineException outage) {
+            return Original.UNKNOWN;
+        }
+    }
+}

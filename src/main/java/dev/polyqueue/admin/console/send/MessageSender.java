@@ -1,0 +1,109 @@
+package dev.polyqueue.admin.console.send;
+
+import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.OutgoingMessage.Attribute;
+import dev.polyqueue.api.OutgoingMessage.Field;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.SendRequest;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Sends messages by the rules of the queue's API, as its clients do. */
+@Service
+@ConditionalOnConsole
+class MessageSender {
+
+    private final QueueService queues;
+    private final MessageService messages;
+    private final ApiNames apis;
+
+    MessageSender(QueueService queues, MessageService messages, ApiNames apis) {
+        this.queues = queues;
+        this.messages = messages;
+        this.apis = apis;
+    }
+
+    /**
+     * Sends messages in the given order, all or none.
+     *
+     * @throws InvalidRequestException with the API's error text if any message is invalid
+     */
+    CompletableFuture<List<SendResult>> send(QueueKey key, List<OutgoingMessage> outgoing) {
+        return messages.onCurrentQueue(() -> {
+            Queue queue = queues.find(key).orElseThrow(QueueNotFoundException::new);
+            outgoing.forEach(message -> check(queue, message));
+            List<SendRequest> requests = apis.of(queue).requests(queue, outgoing);
+            return messages.send(requests).thenApply(sent -> {
+                List<SendResult> results = new ArrayList<>();
+                SendRequest first = requests.get(0); // copies in other queues are not reported
+                for (int i = 0; i < outgoing.size(); i++) {
+                    results.add(result(queue, first.queue(), first.messages().get(i), sent.get(i)));
+                }
+                return results;
+            });
+        });
+    }
+
+    /** @throws InvalidRequestException if the API does not accept the message */
+    void check(Queue queue, OutgoingMessage message) {
+        QueueAdminAdapter api = apis.of(queue);
+        Set<Field> unsupported = message.fields();
+        unsupported.removeAll(api.messageFields(queue));
+        if (!unsupported.isEmpty()) {
+            throw new InvalidRequestException(
+                    "Messages of this queue have no " + name(unsupported.iterator().next())
+                            + ". Besides body and attributes, they can have "
+                            + String.join(
+                                    " and ",
+                                    api.messageFields(queue).stream()
+                                            .map(MessageSender::name)
+                                            .toList()));
+        }
+        Set<@Nullable String> names = new HashSet<>();
+        for (Attribute attribute : message.attributes()) {
+            if (!names.add(attribute.name())) {
+                throw new InvalidRequestException("There are two attributes " + attribute.name() + ". Remove one");
+            }
+        }
+        api.newMessage(queue, message);
+    }
+
+    private static String name(Field field) {
+        return field.name().toLowerCase(Locale.ROOT).replace('_', ' ').replace(" id", " ID");
+    }
+
+    private SendResult result(Queue queue, Queue destination, NewMessage message, SentMessage sent) {
+        String id = apis.messageId(queue, sent.id());
+        if (sent.duplicate()) {
+            return new SendResult(
+                    id,
+                    null,
+                    false,
+                    "A message with the same deduplication ID was sent less than five minutes ago, so this one counts as"
+                            + " its duplicate. Use another ID");
+        }
+        if (sent.dropped()) {
+            return new SendResult(id, null, false, "No consumer group has a filter that selects this message");
+        }
+        return new SendResult(
+                id, queue.id() == destination.id() ? MessageKeys.format(MessagePosition.of(message, sent)) : null, true, null);
+    }
+}

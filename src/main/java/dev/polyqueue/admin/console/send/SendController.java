@@ -1,0 +1,44 @@
+package dev.polyqueue.admin.console.send;
+
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Sends messages to queues of any API. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+@RequestMapping(QueueReference.PATH)
+class SendController {
+
+    private final QueueCatalog catalog;
+    private final MessageSender sender;
+
+    SendController(QueueCatalog catalog, MessageSender sender) {
+        this.catalog = catalog;
+        this.sender = sender;
+    }
+
+    /**
+     * Sends a message to a queue of any API. The rules and errors are those of the queue's API. The body has the format
+     * that {@code showMessage} returns; read-only fields such as the ID are ignored.
+     */
+    @PostMapping("/messages")
+    @ResponseStatus(HttpStatus.CREATED)
+    CompletableFuture<SendResult> sendMessage(
+            QueueReference reference,
+            @RequestBody OutgoingMessage message) {
+        return sender.send(catalog.findToChange(reference).key(), List.of(message))
+                .thenApply(sent -> sent.get(0));
+    }
+}

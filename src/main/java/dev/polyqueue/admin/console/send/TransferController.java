@@ -1,0 +1,103 @@
+package dev.polyqueue.admin.console.send;
+
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.http.StreamedResponse;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Exports messages to files, and imports such files into queues of any API. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+@RequestMapping(QueueReference.PATH)
+class TransferController {
+
+    /** The media type of files with one JSON message per line. */
+    private static final String LINES = "application/x-ndjson";
+
+    /** The size of one chunk in the worst case: it ends with the largest message, and every byte is escaped. */
+    private static final int EXPORT_BYTES = 8 << 20;
+
+    private final QueueCatalog catalog;
+    private final MessageExportService exports;
+private final MessageImportService imports;
+    private final ApiNames apis;
+    private final MemoryBudget budget;
+
+    TransferController(
+            QueueCatalog catalog,
+            MessageExportService exports, MessageImportService imports,
+            ApiNames apis,
+            MemoryBudget budget) {
+        this.catalog = catalog;
+        this.exports = exports;
+this.imports = imports;
+        this.apis = apis;
+        this.budget = budget;
+    }
+
+    /**
+     * Downloads messages as a file. Selects messages as {@code listMessages} does, with their bodies. Messages that are
+     * received during the export are included, once each. If the database stops responding, the last line has the field
+     * {@code error}.
+     *
+     * @param group a consumer group or dead-letter group. By default, the primary consumer group
+     * @param messages the {@code key} of each message to download, separated by commas. By default, all that match
+     */
+    @GetMapping("/export")
+    void exportMessages(
+            QueueReference reference,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestParam(required = false) @Nullable String messages,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
+        Queue queue = catalog.find(reference);
+        MessageExport export = exports.export(queue, group, parameters, messages);
+Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(OverloadedException::new);
+        response.setContentType(LINES);
+        response.setHeader(
+                HttpHeaders.CONTENT_DISPOSITION,
+                ContentDisposition.attachment()
+                        .filename(apis.queueName(queue) + ".ndjson", StandardCharsets.UTF_8)
+                        .build()
+                        .toString());
+        StreamedResponse.begin(request, export, memory::close);
+    }
+
+    /**
+     * Imports messages into a queue of any API. The body is a file from {@code exportMessages}, of at most 16 MiB and
+     * 50,000 lines. The messages are sent in order, by the rules of the queue's API. With curl, use
+     * {@code --data-binary @file}.
+     */
+    @PostMapping("/import")
+    Imported importMessages(QueueReference reference, HttpServletRequest request, @RequestBody byte[] file) {
+        if (!String.valueOf(request.getContentType()).startsWith(LINES)) {
+            throw new InvalidRequestException("Send the lines with the header Content-Type: " + LINES);
+        }
+        return imports.importFile(catalog.findToChange(reference), file);
+    }
+}

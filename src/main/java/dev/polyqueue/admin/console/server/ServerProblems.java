@@ -1,0 +1,74 @@
+package dev.polyqueue.admin.console.server;
+
+import dev.polyqueue.platform.database.DatabaseStatistics.Table;
+import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the statistics that need an operator's attention. */
+final class ServerProblems {
+
+    /**
+     * A condition that needs attention.
+     *
+     * @param about the response field that shows it
+     * @param text the cause, the consequence and the remedy
+     */
+    record ServerProblem(String about, String text) {}
+
+    /** Long enough for a backup. */
+    private static final long MAX_TRANSACTION_SECONDS = 600;
+
+    /** Vacuum removes this many within seconds, unless something blocks it. */
+    private static final long MAX_DEAD_ROWS = 1_000_000;
+
+    /** About a tenth of a second of work, at the throughput measured in {@code bench}. */
+    private static final long MAX_WAITING_REQUESTS = 5_000;
+
+    private ServerProblems() {}
+
+    /**
+     * @param outage why the database cannot store messages; null if it can
+     * @param now epoch milliseconds
+     */
+    static List<ServerProblem> of(
+            @Nullable String outage,
+            List<ExecutorView> executors,
+            @Nullable Transaction oldest,
+            List<Table> tables,
+            long now) {
+        List<ServerProblem> problems = new ArrayList<>();
+        if (outage != null) {
+            problems.add(new ServerProblem("database", outage));
+        }
+        if (oldest != null && oldest.age(now) > MAX_TRANSACTION_SECONDS) {
+            problems.add(new ServerProblem("oldestTransaction", transaction(oldest, oldest.age(now) / 60)));
+        }
+        for (Table table : tables) {
+            if (table.dead() > Math.max(MAX_DEAD_ROWS, table.live())) {
+                problems.add(new ServerProblem(
+                        "tables",
+                        "The table %s has %,d deleted rows, which slow down receives. PostgreSQL removes them if autovacuum is on and no transaction is old"
+                                .formatted(table.name(), table.dead())));
+            }
+        }
+        for (ExecutorView executor : executors) {
+            if (executor.waiting() > MAX_WAITING_REQUESTS) {
+                problems.add(new ServerProblem(
+                        "executors",
+                        "%,d requests wait for %s. The database is slower than the clients: look at its disk and processor"
+                                .formatted(executor.waiting(), executor.name())));
+            }
+        }
+        return problems;
+    }
+
+    private static String transaction(Transaction oldest, long minutes) {
+        String end = oldest.process() == null
+                ? "ROLLBACK PREPARED '" + oldest.client() + "'"
+                : "SELECT pg_terminate_backend(" + oldest.process() + ")";
+        return "A transaction of %s (%s) has been open for %,d minutes. Until it ends, PostgreSQL keeps all deleted messages, which slows down receives. If nobody needs it: %s"
+                .formatted(oldest.client().isEmpty() ? "a client" : oldest.client(), oldest.owner(), minutes, end);
+    }
+}

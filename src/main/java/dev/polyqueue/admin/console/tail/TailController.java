@@ -1,0 +1,64 @@
+package dev.polyqueue.admin.console.tail;
+
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows the recent message events of this server, and the requests that caused them. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+@RequestMapping("/_polyqueue/tail")
+class TailController {
+
+    private final TailService tail;
+
+    TailController(TailService tail) {
+this.tail = tail;
+}
+
+    /**
+     * Lists events of messages and requests, merged by their numbers. Needs the test tools. Includes entries from
+     * before an account was reset or deleted.
+     *
+     * <p>{@code show} is {@code all}, {@code events}, {@code requests}, {@code problems}, or {@code departures} for the
+     * events with which a message has left a queue or was published. {@code queue} is the name of a queue or a topic.
+     * {@code search} is a message ID, or a text in the decoded body, the action or the error. {@code api},
+     * {@code region}, {@code consumerGroup}, {@code messageGroup}, {@code body.<path>} and {@code attribute.<name>}
+     * select too, and {@code field=customer.id,total} returns the values of up to 10 fields.
+     *
+     * @param account an account, or {@code default} for the default accounts. By default, all
+     * @param after selects higher numbers
+     * @param before selects lower numbers
+     * @param order the end at which to begin
+     * @param limit the maximum number of entries in the response
+     */
+    @GetMapping
+    TailPage listTail(
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable String account,
+            @RequestParam(defaultValue = "0") long after,
+            @RequestParam(required = false) @Nullable Long before,
+            @RequestParam(defaultValue = "newest") TailOrder order,
+            @RequestParam(defaultValue = "200") @Range(min = 1, max = 500) int limit) {
+return tail.list(parameters, account, after, before, order, limit);
+}
+
+    /**
+     * Shows a message of the tail with its whole body, whether or not it is still in a queue. Needs the test tools.
+     *
+     * @param id the ID that clients of its API see
+     * @param account the account of its queue or topic
+     */
+    @GetMapping("/message")
+    PastMessage showPastMessage(@RequestParam String id, @RequestParam String account) {
+return tail.pastMessage(id, account);
+}
+}

@@ -1,0 +1,151 @@
+package dev.polyqueue.admin.console.tail;
+
+import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.admin.console.message.MessageFilter;
+import dev.polyqueue.admin.console.message.TextSearch;
+import dev.polyqueue.admin.testtools.history.EventView;
+import dev.polyqueue.admin.testtools.journal.RequestView;
+import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the events and requests that the tail shows.
+ *
+ * @param searched the text to find in bodies; null if there is none
+ * @param fields the paths of the JSON fields to show
+ */
+record TailFilter(
+        Predicate<EventView> events,
+        Predicate<RequestView> requests,
+        @Nullable TextSearch searched,
+        List<String> fields) {
+
+    private static final String FIELD = "body.";
+    private static final String ATTRIBUTE = "attribute.";
+    private static final Set<String> OTHER_PARAMETERS = Set.of("account", "after", "before", "order", "limit", "field");
+    private static final Set<String> PROBLEMS =
+            Set.of("dropped", "deadLettered", "expired", "pushFailed", "pushAbandoned");
+    /** Events after which a message cannot be listed where it was. Published messages can never be listed. */
+    private static final Set<String> DEPARTURES =
+            Set.of("deleted", "deadLettered", "redriven", "expired", "purged", "dropped", "published");
+
+    private static final Predicate<EventView> NO_EVENT = event -> false;
+    private static final Predicate<RequestView> NO_REQUEST = request -> false;
+
+    /** @throws InvalidRequestException if a parameter is unknown */
+    static TailFilter of(Map<String, String> parameters) {
+        TailFilter filter = new TailFilter(
+                event -> true, request -> true, null, MessageFilter.fields(parameters.getOrDefault("field", "")));
+        for (Map.Entry<String, String> parameter : parameters.entrySet()) {
+            if (!OTHER_PARAMETERS.contains(parameter.getKey())) {
+                filter = filter.and(parameter.getKey(), parameter.getValue());
+            }
+        }
+        return filter;
+    }
+
+    private TailFilter and(String name, String value) {
+        if (name.startsWith(FIELD)) {
+            String path = name.substring(FIELD.length());
+            return onlyEvents(event -> MessageBodies.fields(body(event), path).contains(value))
+                    .searching(TextSearch.exactly(value));
+        }
+        if (name.startsWith(ATTRIBUTE)) {
+            return onlyEvents(event -> value.equals(attributes(event).get(name.substring(ATTRIBUTE.length()))));
+        }
+        return switch (name) {
+            case "show" -> showing(value);
+            case "search" -> containing(value.strip());
+            case "queue" ->
+                and(
+                        event -> Arrays.asList(event.queue(), event.queueKey(), event.topic())
+                                .contains(value),
+                        request -> value.equals(request.queue()) || value.equals(request.topic()));
+            case "api" ->
+                and(event -> value.equalsIgnoreCase(event.api()), request -> value.equalsIgnoreCase(request.api()));
+            case "region" -> onlyEvents(event -> value.equals(event.region()));
+            case "consumerGroup" -> onlyEvents(event -> value.equals(event.consumerGroup()));
+            case "messageGroup" -> onlyEvents(event -> value.equals(event.messageGroup()));
+            default ->
+                throw new InvalidRequestException(
+                        "There is no parameter " + name + ". Entries are selected by show, search, queue,"
+                                + " api, region, consumerGroup, messageGroup, body.<field> and attribute.<name>");
+        };
+    }
+
+    private TailFilter showing(String kind) {
+        return switch (kind) {
+            case "all" -> this;
+            case "events" -> onlyEvents(event -> true);
+            case "departures" -> onlyEvents(event -> DEPARTURES.contains(event.type()));
+            case "requests" -> and(NO_EVENT, request -> true);
+            case "problems" ->
+                and(
+                        event -> PROBLEMS.contains(event.type()),
+                        request -> request.outcome() != Outcome.SUCCEEDED || request.fault() != null);
+            default ->
+                throw new InvalidRequestException("show must be all, events, departures, requests or problems, not " + kind);
+        };
+    }
+
+    private TailFilter containing(String text) {
+        TextSearch search = TextSearch.ignoringCase(text);
+        String part = text.toLowerCase(Locale.ROOT);
+        return and(
+                        event -> text.equals(event.messageId()) || search.isIn(body(event)),
+                        request -> Stream.of(request.action(), request.error(), request.errorMessage(), request.fault())
+                                .anyMatch(each -> each != null
+                                        && each.toLowerCase(Locale.ROOT).contains(part)))
+                .searching(search);
+    }
+
+    private TailFilter and(Predicate<EventView> event, Predicate<RequestView> request) {
+        return new TailFilter(
+                hasEvents() && event != NO_EVENT ? events.and(event) : NO_EVENT,
+                hasRequests() && request != NO_REQUEST ? requests.and(request) : NO_REQUEST,
+                searched,
+                fields);
+    }
+
+    /** Whether it can select any event. */
+    boolean hasEvents() {
+        return events != NO_EVENT;
+    }
+
+    /** Whether it can select any request. */
+    boolean hasRequests() {
+        return requests != NO_REQUEST;
+    }
+
+    private TailFilter onlyEvents(Predicate<EventView> event) {
+        return and(event, NO_REQUEST);
+    }
+
+    private TailFilter searching(TextSearch search) {
+        return new TailFilter(events, requests, search, fields);
+    }
+
+    /** The part of a body around the match; null if there is none. */
+    @Nullable
+    String excerpt(byte[] body) {
+        return searched == null ? null : searched.excerpt(body);
+    }
+
+    private static byte[] body(EventView event) {
+        return Objects.requireNonNullElse(event.body(), "").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static Map<String, String> attributes(EventView event) {
+        return Objects.requireNonNullElse(event.attributes(), Map.of());
+    }
+}

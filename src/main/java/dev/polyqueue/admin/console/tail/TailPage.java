@@ -1,0 +1,18 @@
+package dev.polyqueue.admin.console.tail;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A page of the tail. It may be short or empty even if more entries follow.
+ *
+ * @param entries oldest first, whichever order was requested
+ * @param cursor all later entries will have a higher number
+ * @param next continues in the same order: pass it as {@code before} for {@code newest}, otherwise as
+ *     {@code after}. Absent if nothing is left to read
+ * @param forgotten whether matching entries may have been dropped to save memory
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record TailPage(
+        List<TailEntry> entries, long cursor, @Nullable Long next, boolean forgotten) {}

@@ -1,0 +1,19 @@
+package dev.polyqueue.admin.console.task;
+
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+
+/**
+ * An action on selected messages.
+ *
+ * @param action {@code release} makes hidden messages visible, and {@code redrive} returns dead letters to the
+ *     queue that they came from
+ * @param messages the keys of 1 to 1,000 messages
+ */
+record ActionRequest(
+        @NotNull(message = "must be delete, release or redrive") MessageAction action,
+        @NotNull(message = ActionRequest.KEY_COUNT) @Size(min = 1, max = 1_000, message = ActionRequest.KEY_COUNT) List<@NotNull String> messages) {
+
+    private static final String KEY_COUNT = "must contain the keys of 1 to 1000 messages";
+}

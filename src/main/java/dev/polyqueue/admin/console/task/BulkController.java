@@ -1,0 +1,102 @@
+package dev.polyqueue.admin.console.task;
+
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.engine.bulk.BulkResult;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import java.util.Map;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Deletes, releases and redrives selected messages, or all that match a search. */
+@Tag(name = "Messages")
+@RestController
+@ConditionalOnConsole
+@RequestMapping(QueueReference.PATH)
+class BulkController {
+
+    private final ConsoleTaskService tasks;
+
+    BulkController(ConsoleTaskService tasks) {
+this.tasks = tasks;
+}
+
+    /**
+     * Deletes, releases or redrives some messages. Messages that were received, moved or deleted since
+     * {@code listMessages} are skipped. Redriven messages return to the queue that they were dead-lettered from, as new
+     * messages.
+     *
+     * @param group a consumer group or dead-letter group. By default, the primary consumer group
+     */
+    @PostMapping("/actions")
+    BulkResult changeMessages(
+            QueueReference reference,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestBody @Valid ActionRequest request) {
+return tasks.apply(reference, group, request);
+}
+
+    /**
+     * Deletes, releases or redrives all messages that match. Selects the messages, and then changes them in the
+     * background. Messages that are received, moved or deleted in between are skipped. Messages are selected as in
+     * {@code listMessages}. {@code showTask} reports the progress, and so does {@code showQueue}.
+     *
+     * @param group a consumer group or dead-letter group. By default, the primary consumer group
+     */
+    @PostMapping("/tasks")
+    @ResponseStatus(HttpStatus.CREATED)
+    TaskView createTask(
+            QueueReference reference,
+            @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
+            @RequestParam(required = false) @Nullable String group,
+            @RequestBody @Valid TaskRequest request) {
+return tasks.create(reference, parameters, group, request);
+}
+
+    /**
+     * Shows the progress of a task.
+     *
+     * @param id the {@code id} from {@code createTask}
+     */
+    @GetMapping("/tasks/{task}")
+    TaskView showTask(QueueReference reference, @PathVariable("task") String id) {
+return tasks.show(reference, id);
+}
+
+    /**
+     * Starts a task that was created with {@code start} false.
+     *
+     * @param id the {@code id} from {@code createTask}
+     * @param perSecond a new maximum number of messages per second
+     */
+    @PostMapping("/tasks/{task}/start")
+    TaskView startTask(
+            QueueReference reference,
+            @PathVariable("task") String id,
+            @RequestParam(required = false) @Range(min = 1, max = TaskRequest.MAX_PER_SECOND) @Nullable Integer perSecond) {
+return tasks.start(reference, id, perSecond);
+}
+
+    /**
+     * Stops a task. Messages that it has already changed stay changed.
+     *
+     * @param id the {@code id} from {@code createTask}
+     */
+    @DeleteMapping("/tasks/{task}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void stopTask(QueueReference reference, @PathVariable("task") String id) {
+tasks.stop(reference, id);
+}
+}

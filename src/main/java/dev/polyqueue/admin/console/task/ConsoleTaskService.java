@@ -1,0 +1,97 @@
+package dev.polyqueue.admin.console.task;
+
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
+import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.message.MessageFilter;
+import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.bulk.BulkResult;
+import dev.polyqueue.engine.bulk.BulkTask;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Applies bulk actions and manages bulk tasks on behalf of the console. */
+@Service
+@ConditionalOnConsole
+class ConsoleTaskService {
+
+    private final QueueCatalog catalog;
+    private final BulkTaskService tasks;
+    private final TaskMessageSelector selector;
+    private final Clocks clocks;
+    private final ApiNames apis;
+
+    ConsoleTaskService(QueueCatalog catalog, BulkTaskService tasks, TaskMessageSelector selector, Clocks clocks, ApiNames apis) {
+        this.catalog = catalog;
+        this.tasks = tasks;
+        this.selector = selector;
+        this.clocks = clocks;
+        this.apis = apis;
+    }
+
+    BulkResult apply(
+            QueueReference reference,
+            @Nullable String group,
+            ActionRequest request) {
+        List<MessagePosition> positions = request.messages().stream()
+                .map(MessageKeys::parse)
+                .distinct()
+                .toList();
+        Queue queue = catalog.findToChange(reference);
+        return tasks.apply(queue, QueueCatalog.consumerGroup(queue, group), request.action().toBulkAction(), positions);
+    }
+
+    TaskView create(
+            QueueReference reference,
+            Map<String, String> parameters,
+            @Nullable String group,
+            TaskRequest request) {
+        Queue queue = catalog.findToChange(reference);
+        MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
+        ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
+        BulkTask task = tasks.create(queue, chosen, request.action().toBulkAction(), request.perSecond());
+        selector.begin(task, queue, chosen, filter, !Boolean.FALSE.equals(request.start()));
+        return view(task);
+    }
+
+    TaskView show(QueueReference reference, String id) {
+        return view(find(catalog.find(reference), id));
+    }
+
+    TaskView start(
+            QueueReference reference,
+            String id,
+            @Nullable Integer perSecond) {
+        Queue queue = catalog.findToChange(reference);
+        BulkTask task = find(queue, id);
+        if (!tasks.start(id, perSecond)) {
+            throw InvalidRequestException.conflict("The task cannot be started, because it is "
+                    + task.status().name().toLowerCase(Locale.ROOT));
+        }
+        return view(find(queue, id));
+    }
+
+    void stop(QueueReference reference, String id) {
+        tasks.cancel(find(catalog.findToChange(reference), id).id());
+    }
+
+    private BulkTask find(Queue queue, String id) {
+        return tasks.find(id)
+                .filter(task -> task.queue().equals(queue.key()))
+                .orElseThrow(() -> InvalidRequestException.notFound("The queue has no task " + id));
+    }
+
+    private TaskView view(BulkTask task) {
+        return TaskView.of(task, clocks.service().now());
+    }
+}

@@ -1,0 +1,46 @@
+package dev.polyqueue.admin.console.task;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.polyqueue.engine.bulk.BulkResult;
+import dev.polyqueue.engine.bulk.BulkTask;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress of a bulk task, which changes many messages in the background.
+ *
+ * @param action what is done with each message
+ * @param status {@code selecting}, {@code selected}, {@code running}, {@code cancelled}, {@code completed} or
+ *     {@code failed}
+ * @param group the consumer group of the messages
+ * @param progressed when the task last made progress. Like {@code now}, it is on the server's clock
+ * @param selected the number of messages, which grows while they are being selected
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record TaskView(
+        String id,
+        MessageAction action,
+        String status,
+        String group,
+        Instant progressed,
+        Instant now,
+        @Nullable Integer perSecond,
+        long selected,
+        @JsonUnwrapped BulkResult result) {
+
+    /** @param now the time on the server's clock */
+    public static TaskView of(BulkTask task, long now) {
+        return new TaskView(
+                task.id(),
+                MessageAction.of(task.action()),
+                task.status().name().toLowerCase(Locale.ROOT),
+                task.group(),
+                Instant.ofEpochMilli(task.progressedAt()),
+                Instant.ofEpochMilli(now),
+                task.perSecond(),
+                task.selected(),
+                task.result());
+    }
+}

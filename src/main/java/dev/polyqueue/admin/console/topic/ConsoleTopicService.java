@@ -1,0 +1,178 @@
+package dev.polyqueue.admin.console.topic;
+
+import dev.polyqueue.admin.console.catalog.AccountFilter;
+import dev.polyqueue.admin.testtools.history.MessageHistory;
+import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.SubscriptionDescription;
+import dev.polyqueue.api.TopicActions;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.PushSender.Failure;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.topic.WaitingPushes;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Reads and changes topics and subscriptions on behalf of the console. */
+@Service
+@ConditionalOnConsole
+class ConsoleTopicService {
+
+    private static final int MAX_LISTED = 1_000;
+    private static final int MAX_EVENTS = 20;
+
+    private final TopicService topics;
+    private final TopicApis topicApis;
+    private final Clocks clocks;
+    private final ApiNames apis;
+    private final @Nullable MessageHistory history;
+
+    ConsoleTopicService(
+            TopicService topics, TopicApis topicApis, Clocks clocks, ApiNames apis, @Nullable MessageHistory history) {
+        this.topics = topics;
+        this.topicApis = topicApis;
+        this.clocks = clocks;
+        this.apis = apis;
+        this.history = history;
+    }
+
+    CompletableFuture<TopicList> list(
+            String search, @Nullable String account) {
+        List<Topic> found = topics.search(AccountFilter.of(account, apis).names(), search, MAX_LISTED);
+        return topics.messageCounts(found)
+                .thenApply(waiting -> new TopicList(found.stream()
+                        .map(topic -> view(topic, waiting.getOrDefault(topic.id(), 0L)))
+                        .toList()));
+    }
+
+    private TopicView view(Topic topic, long waiting) {
+        TopicActions actions = topicApis.of(topic);
+        List<Subscription> subscriptions = actions.subscriptions(topic);
+        return new TopicView(
+                actions.api().name(),
+                topic.key().account(),
+                topic.key().region(),
+                topic.key().name(),
+                subscriptions.size(),
+                waiting,
+                subscriptions.stream()
+                        .filter(subscription ->
+                                topicApis.latestFailure(topic, subscription).isPresent())
+                        .map(subscription -> actions.describe(subscription).label())
+                        .toList());
+    }
+
+    CompletableFuture<TopicDetails> details(TopicReference reference) {
+        Topic topic = find(reference);
+        return topics.waiting(topic).thenApply(all -> {
+            Map<Long, WaitingPushes> waiting =
+                    all.stream().collect(Collectors.toMap(WaitingPushes::subscriptionId, Function.identity()));
+            TopicActions actions = topicApis.of(topic);
+            return new TopicDetails(
+                    actions.api().name(),
+                    topic.key().account(),
+                    topic.key().region(),
+                    topic.key().name(),
+                    Instant.ofEpochMilli(clocks.now(topic.key().account())),
+                    Instant.ofEpochMilli(topic.createdAt()),
+                    topic.definition().maximumMessageSize(),
+                    new TreeMap<>(topic.definition().tags()),
+                    actions.subscriptions(topic).stream()
+                            .map(subscription -> view(topic, subscription, waiting.get(subscription.id())))
+                            .toList());
+        });
+    }
+
+    private SubscriptionView view(Topic topic, Subscription subscription, @Nullable WaitingPushes waiting) {
+        Failure failure = topicApis.latestFailure(topic, subscription).orElse(null);
+        SubscriptionDescription described = topicApis.of(topic).describe(subscription);
+        return new SubscriptionView(
+                subscription.name(),
+                described.label(),
+                described.endpoint(),
+                described.format(),
+                described.filter(),
+                described.pending(),
+                described.note(),
+                described.attributes(),
+                LinkedQueue.of(topic.queueOf(subscription)),
+                LinkedQueue.of(topic.deadLetterQueueOf(subscription)),
+                waiting == null ? 0 : waiting.messages(),
+                waiting == null ? 0 : waiting.failures(),
+                waiting == null ? null : Instant.ofEpochMilli(waiting.dueAt()),
+                failure == null ? null : failure.reason(),
+                failure == null ? null : failure.age().toSeconds());
+    }
+
+    private Topic find(TopicReference reference) {
+Provider provider = Objects.requireNonNullElse(reference.api(), TopicApi.SNS).provider();
+Account owner = apis.of(provider).owner(reference.account(), reference.region());
+return topics.find(new TopicKey(provider, owner.id(), owner.region(), reference.topic())).orElseThrow(() -> InvalidRequestException.notFound("There is no topic " + reference.topic()));
+}
+
+    TopicView create(
+            TopicApi api,
+            @Nullable String account,
+            @Nullable String region,
+            Map<String, @Nullable Object> attributes) {
+        Account owner = apis.of(api.provider()).owner(account, region);
+TopicKey key = topicApis.of(api.provider()).createTopic(owner, attributes);
+        return view(find(new TopicReference(key.name(), api, key.account(), key.region())), 0);
+    }
+
+    void delete(TopicReference reference) {
+        topics.delete(find(reference).key());
+    }
+
+    void subscribe(TopicReference reference, Map<String, @Nullable Object> attributes) {
+        Topic topic = find(reference);
+        topicApis.of(topic).subscribe(topic, attributes);
+    }
+
+    void changeSubscription(
+            TopicReference reference,
+            String subscription,
+            Map<String, @Nullable Object> attributes) {
+        Topic topic = find(reference);
+        topicApis.of(topic).change(topic, find(topic, subscription), attributes);
+    }
+
+    void confirmSubscription(TopicReference reference, String subscription) {
+        Topic topic = find(reference);
+        topicApis.of(topic).confirm(topic, find(topic, subscription));
+    }
+
+    SubscriptionEvents subscriptionEvents(TopicReference reference, String subscription) {
+        Topic topic = find(reference);
+        Subscription found = find(topic, subscription);
+        return history == null
+                ? new SubscriptionEvents(false, List.of())
+                : new SubscriptionEvents(true, history.latest(topic, found, MAX_EVENTS));
+    }
+
+    private Subscription find(Topic topic, String subscription) {
+        return topicApis.of(topic).subscriptions(topic).stream()
+                .filter(each -> each.name().equals(subscription))
+                .findFirst()
+                .orElseThrow(() -> InvalidRequestException.notFound("The topic has no subscription " + subscription));
+    }
+
+    void unsubscribe(TopicReference reference, String subscription) {
+        Topic topic = find(reference);
+        topics.unsubscribe(topic.key(), find(topic, subscription).name());
+    }
+}

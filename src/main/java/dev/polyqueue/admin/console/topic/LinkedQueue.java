@@ -1,0 +1,12 @@
+package dev.polyqueue.admin.console.topic;
+
+import dev.polyqueue.engine.queue.QueueKey;
+import org.jspecify.annotations.Nullable;
+
+/** A queue, which need not exist. */
+record LinkedQueue(String account, String region, String name) {
+
+    static @Nullable LinkedQueue of(@Nullable QueueKey key) {
+        return key == null ? null : new LinkedQueue(key.account(), key.region(), key.name());
+    }
+}

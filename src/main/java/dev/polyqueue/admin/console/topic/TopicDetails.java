@@ -1,0 +1,22 @@
+package dev.polyqueue.admin.console.topic;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A topic with its subscriptions.
+ *
+ * @param now the time on the account's clock
+ * @param maximumMessageSize in bytes
+ */
+record TopicDetails(
+        String api,
+        String account,
+        String region,
+        String name,
+        Instant now,
+        Instant created,
+        int maximumMessageSize,
+        Map<String, String> tags,
+        List<SubscriptionView> subscriptions) {}

@@ -1,0 +1,5 @@
+package dev.polyqueue.admin.console.topic;
+
+import java.util.List;
+
+record TopicList(List<TopicView> topics) {}

@@ -1,0 +1,18 @@
+package dev.polyqueue.admin.console.topic;
+
+import java.util.List;
+
+/**
+ * A topic in a list.
+ *
+ * @param waiting how many messages have not yet been delivered to every subscription
+ * @param failing the labels of the subscriptions whose latest push from this server failed
+ */
+record TopicView(
+        String api,
+        String account,
+        String region,
+        String name,
+        int subscriptions,
+        long waiting,
+        List<String> failing) {}

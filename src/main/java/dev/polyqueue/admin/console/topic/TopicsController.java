@@ -1,0 +1,125 @@
+package dev.polyqueue.admin.console.topic;
+
+import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PatchMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows and manages the topics of SNS and MNS. */
+@Tag(name = "Topics")
+@RestController
+@ConditionalOnConsole
+@RequestMapping("/_polyqueue/topics")
+class TopicsController {
+
+    private final ConsoleTopicService topics;
+
+    TopicsController(ConsoleTopicService topics) {
+this.topics = topics;
+}
+
+    /**
+     * Lists topics by name.
+     *
+     * @param search a part of the name, ignoring case
+     * @param account an account, or {@code default} for the default accounts. By default, all
+     */
+    @GetMapping
+    CompletableFuture<TopicList> listTopics(
+            @RequestParam(defaultValue = "") String search, @RequestParam(required = false) @Nullable String account) {
+return topics.list(search, account);
+}
+
+    /** Shows a topic with its subscriptions, and why pushes to them fail. */
+    @GetMapping("/{topic}")
+    CompletableFuture<TopicDetails> showTopic(TopicReference reference) {
+return topics.details(reference);
+}
+
+    /**
+     * Creates a topic. The body has the format of a topic in a queue file, without subscriptions, and is checked by the
+     * rules of the topic's API.
+     *
+     * @param api {@code SNS}, the default, or {@code MNS}
+     * @param account by default, the API's default
+     * @param region by default, the API's default
+     * @param attributes as in a queue file
+     */
+    @PostMapping
+    @ResponseStatus(HttpStatus.CREATED)
+    TopicView addTopic(
+            @RequestParam(defaultValue = "SNS") TopicApi api,
+            @RequestParam(required = false) @Nullable String account,
+            @RequestParam(required = false) @Nullable String region,
+            @RequestBody Map<String, @Nullable Object> attributes) {
+return topics.create(api, account, region, attributes);
+}
+
+    /** Deletes a topic with its subscriptions. */
+    @DeleteMapping("/{topic}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeTopic(TopicReference reference) {
+topics.delete(reference);
+}
+
+    /**
+     * Subscribes a queue or an HTTP endpoint. The body has the format of a subscription in a queue file, and is checked
+     * by the rules of the topic's API. The subscription needs no confirmation.
+     *
+     * @param attributes as in a queue file
+     */
+    @PostMapping("/{topic}/subscriptions")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void addSubscription(TopicReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
+topics.subscribe(reference, attributes);
+}
+
+    /**
+     * Changes the filter, the retries or the dead-letter queue of a subscription.
+     *
+     * @param attributes as in a queue file. Omitted attributes keep their values
+     */
+    @PatchMapping("/{topic}/subscriptions/{subscription}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void changeSubscription(
+            TopicReference reference,
+            @PathVariable String subscription,
+            @RequestBody Map<String, @Nullable Object> attributes) {
+topics.changeSubscription(reference, subscription, attributes);
+}
+
+    /** Confirms a subscription on behalf of its endpoint. Changes nothing unless it is pending. */
+    @PostMapping("/{topic}/subscriptions/{subscription}/confirmation")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void confirmPendingSubscription(TopicReference reference, @PathVariable String subscription) {
+topics.confirmSubscription(reference, subscription);
+}
+
+    /**
+     * Shows which of the latest messages a subscription got, and why it did not get the others. Covers only the
+     * messages that this server has handled.
+     */
+    @GetMapping("/{topic}/subscriptions/{subscription}/events")
+    SubscriptionEvents listSubscriptionEvents(TopicReference reference, @PathVariable String subscription) {
+return topics.subscriptionEvents(reference, subscription);
+}
+
+    /** Deletes a subscription with its undelivered messages. */
+    @DeleteMapping("/{topic}/subscriptions/{subscription}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeSubscription(TopicReference reference, @PathVariable String subscription) {
+topics.unsubscribe(reference, subscription);
+}
+}
