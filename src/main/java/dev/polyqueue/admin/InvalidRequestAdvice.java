@@ -1,5 +1,8 @@
 package dev.polyqueue.admin;
 
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -39,6 +42,12 @@ class InvalidRequestAdvice {
     @ExceptionHandler
     ResponseEntity<Problem> handle(InvalidRequestException invalid, HttpServletRequest request) {
         return invalid.toProblem().toResponse(request.getServletPath());
+    }
+
+    /** Handles a change that the console has requested and a cloud's API has refused. */
+    @ExceptionHandler({AwsException.class, OciException.class, MnsException.class})
+    ResponseEntity<Problem> handleRefusal(RuntimeException refusal, HttpServletRequest request) {
+        return badRequest(String.valueOf(refusal.getMessage()), request);
     }
 
     @ExceptionHandler

@@ -8,15 +8,12 @@ import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,15 +23,10 @@ import org.jspecify.annotations.Nullable;
 public abstract class QueueAdminAdapter implements ActionCatalog {
 
     private final Account defaultOwner;
-    private final Class<? extends RuntimeException> refusal;
 
-    /**
-     * @param defaultOwner the account and region for requests that name none
-     * @param refusal the exception type with which the API refuses requests
-     */
-    protected QueueAdminAdapter(Account defaultOwner, Class<? extends RuntimeException> refusal) {
+    /** @param defaultOwner the account and region of requests that do not name their own */
+    protected QueueAdminAdapter(Account defaultOwner) {
         this.defaultOwner = defaultOwner;
-        this.refusal = refusal;
     }
 
     @Override
@@ -59,17 +51,6 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         return new Account(provider(), Objects.requireNonNullElse(account, defaultAccount()), Objects.requireNonNullElse(region, defaultRegion()));
     }
 
-    /** Runs an action for the console, and turns an API error into an {@link InvalidRequestException} with the same message. */
-    protected final <T> T translateErrors(Supplier<T> action) {
-        try {
-            return action.get();
-        } catch (RuntimeException failure) {
-            throw refusal.isInstance(failure)
-                    ? new InvalidRequestException(String.valueOf(failure.getMessage()))
-                    : failure;
-        }
-    }
-
     /** The queue name that its owner chose. */
     public String queueName(Queue queue) {
         return queue.key().name();
@@ -87,27 +68,6 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
 
     /** The queue's attributes as clients see them, keyed by their names in the API. */
     public abstract Map<String, String> attributes(Queue queue);
-
-    /**
-     * Creates a queue by the rules of the API.
-     *
-     * @param attributes as in a queue file, including the queue name
-     * @throws InvalidRequestException with the API's error message if it refuses them
-     */
-    public abstract QueueKey create(Account owner, Map<String, ?> attributes);
-
-    /**
-     * Changes a queue atomically, by the rules of the API.
-     *
-     * @param attributes the attributes to change, as in a queue file. Tags replace all existing tags
-     * @throws InvalidRequestException with the API's error message if it refuses them
-     */
-    public abstract void change(Queue queue, Map<String, ?> attributes);
-
-    /** Deletes a queue at once, with all its messages. APIs that keep a record of deletions override it. */
-    public void delete(Queue queue, QueueService engine) {
-        engine.delete(queue.key());
-    }
 
     /** Formats an internal ID as the message ID that clients see. */
     public abstract String messageId(long id);
@@ -144,20 +104,11 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
     /** Clears the state that the API keeps about an account's former queues. */
     public void forget(String account) {}
 
-    /**
-     * Manages consumer groups; implemented by the adapters of APIs that have them. Attributes are as in a queue file,
-     * and a refusal is an {@link InvalidRequestException} with the API's error message.
-     */
+    /** The names and filters of consumer groups. The description of an API that has consumer groups implements it. */
     public interface ConsumerGroupActions {
 
         /** The group name that its owner chose. */
         String groupName(Queue queue, ConsumerGroup consumerGroup);
-
-        void createGroup(Queue queue, Map<String, ?> attributes);
-
-        void changeGroup(Queue queue, ConsumerGroup consumerGroup, Map<String, ?> attributes);
-
-        void deleteGroup(Queue queue, ConsumerGroup consumerGroup);
 
         /** Compiles a filter expression without attaching it to a group. */
         AttributeFilter filter(String text);

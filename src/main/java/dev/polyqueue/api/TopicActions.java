@@ -5,19 +5,18 @@ import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Lets the console manage topics by the rules of one API. Each API that has topics registers one as a bean. Attributes
- * are as in a queue file, and a refusal is an {@link InvalidRequestException} with the API's error message.
+ * Describes and changes the topics of one API for the console. Each API with topics registers one as a bean, next to
+ * its reader of queue files. Bodies and errors are as in {@link QueueEditor}.
  */
 public interface TopicActions {
 
     Api api();
 
-    TopicKey createTopic(Account owner, Map<String, ?> attributes);
+    TopicKey createTopic(Account owner, Map<String, ?> body);
 
     /** The subscriptions that the API would list for the topic. */
     default List<Subscription> subscriptions(Topic topic) {
@@ -26,10 +25,10 @@ public interface TopicActions {
 
     SubscriptionDescription describe(Subscription subscription);
 
-    /** @param attributes including the subscription name, if the API lets subscribers choose one */
-    void subscribe(Topic topic, Map<String, ?> attributes);
+    /** @param body includes the subscription's name, if the API lets subscribers choose one */
+    void subscribe(Topic topic, Map<String, ?> body);
 
-    void change(Topic topic, Subscription subscription, Map<String, ?> attributes);
+    void change(Topic topic, Subscription subscription, Map<String, ?> body);
 
     /** Confirms a subscription on behalf of its endpoint. Does nothing unless it is pending. */
     default void confirm(Topic topic, Subscription subscription) {}

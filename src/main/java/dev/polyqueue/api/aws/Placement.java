@@ -31,6 +31,11 @@ public record Placement(String declaredAccount, String account, String region, b
                 mapped != null);
     }
 
+    /** The placement of a queue or topic that already exists. */
+    public static Placement of(String account, String region) {
+        return new Placement(account, account, region, true);
+    }
+
     /** Changes the ARNs of the declared account in a text to those of the actual one. */
     public String moveArns(String text) {
         return text.replace(":" + declaredAccount + ":", ":" + account + ":");

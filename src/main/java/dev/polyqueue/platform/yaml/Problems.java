@@ -97,4 +97,9 @@ public final class Problems {
                 .map(problem -> problem.location() + ": " + problem.text())
                 .toList();
     }
+
+    /** The problems without their locations, for input that is not a file. */
+    public List<String> texts() {
+        return found.stream().map(Problem::text).toList();
+    }
 }

@@ -74,7 +74,7 @@ class QueueSettingsIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "SQS | {'name': '%s'} | VisibilityTimeout | 90 | 43201 | Invalid value for the parameter VisibilityTimeout",
+                "SQS | {'name': '%s'} | VisibilityTimeout | 90 | 43201 | VisibilityTimeout must be a whole number of seconds from 0 to 43200",
                 "OCI | {'displayName': '%s', 'compartmentId': 'any'} | visibilityInSeconds | 90 | 0 | visibilityInSeconds must be from 1 to 43200",
                 "MNS | {'name': '%s'} | VisibilityTimeout | 90 | 0 | VisibilityTimeout"
             })
@@ -155,6 +155,58 @@ class QueueSettingsIT {
     void queuesOfImpossibleAccountsAreRefused() {
         assertThat(client.sendJson("POST", "/_polyqueue/queues?account=shop", "{\"name\": \"orders\"}")
                         .body())
-                .contains("The account must have 12 digits");
+                .contains("account must be 12 digits");
+    }
+
+    @Test
+    void copyToIsReadAndCheckedAsInAQueueFile() {
+        String audit = client.createQueue("audit");
+        client.post("", json("{'name': 'orders', 'copyTo': 'audit'}"));
+
+        client.send(client.urlOf("orders"), "Hello");
+
+        assertThat(client.sqs.receiveMessage(request -> request.queueUrl(audit).waitTimeSeconds(20)).messages()).extracting(message -> message.body()).containsExactly("Hello");
+        assertThat(refusal("PATCH", "/audit", "{'moveTo': 'orders'}")).contains("cycle: audit -> orders -> audit");
+        assertThat(refusal("PATCH", "/audit", "{'copyTo': 'none'}")).contains("none of copyTo does not exist");
+        assertThat(refusal("POST", "", "{'name': 'audit', 'copyTo': 'none'}")).contains("none of copyTo does not exist");
+        assertThat(refusal("POST", "", "{'name': 'orders', 'copyTo': ''}")).contains("already exists", "copyTo");
+
+        client.sendJson("PATCH", "/_polyqueue/queues/orders?account=" + client.account, json("{'copyTo': null}"));
+
+        assertThat(client.read("/diagram").at("/edges")).isEmpty();
+    }
+
+    @Test
+    void allMistakesOfABodyAreReportedAndNothingChanges() {
+        client.createQueue("orders");
+
+        assertThat(refusal("PATCH", "/orders", "{'VisibilityTimeout': 5, 'DelaySecond': 1, 'MaximumMessageSize': 1}"))
+                .contains("did you mean \"DelaySeconds\"", "MaximumMessageSize must be");
+        assertThat(refusal("PATCH", "/orders", "{'VisibilityTimeout': 5, 'name': 'other'}")).isEqualTo("name cannot be changed");
+        assertThat(refusal("POST", "", "{'name': 'other', 'region': 'eu-west-1'}")).contains("belongs in the query");
+        assertThat(client.get("/orders").at("/visibilityTimeout").intValue()).isEqualTo(30);
+    }
+
+    /** Valid only together with the deduplication scope that the queue already has. */
+    @Test
+    void aChangeIsCheckedAgainstTheAttributesThatItOmits() {
+        JsonNode queue = create("SQS", json("{'name': 'scoped-%s.fifo', 'FifoQueue': true, 'DeduplicationScope': 'messageGroup'}".formatted(client.account)));
+
+        client.sendJson("PATCH", path(queue), json("{'FifoThroughputLimit': 'perMessageGroupId'}"));
+
+        assertThat(show(queue).at("/attributes/FifoThroughputLimit").stringValue()).isEqualTo("perMessageGroupId");
+    }
+
+    @Test
+    void aTopicOfMnsTakesTagsAsInAQueueFile() {
+        client.sendJson("POST", "/_polyqueue/topics?api=MNS&account=" + client.account, json("{'name': 'news', 'tags': {'team': 'shop'}}"));
+
+        assertThat(client.read("/topics/news?api=MNS").at("/tags").toString()).isEqualTo(json("{'team':'shop'}"));
+    }
+
+    private String refusal(String method, String path, String body) {
+        HttpResponse<String> response = client.sendJson(method, "/_polyqueue/queues" + path + "?account=" + client.account, json(body));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
+        return JsonMapper.shared().readTree(response.body()).at("/detail").stringValue();
     }
 }

@@ -4,6 +4,7 @@ import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.message.MessageView;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ConsumerGroupEditor;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
@@ -46,11 +47,13 @@ private static final int MAX_SHOWN = 10;
     private final QueueCatalog catalog;
     private final MessageSearchService search;
     private final ApiNames apis;
+private final ConsumerGroupEditor editor;
 
-    ConsoleConsumerGroupService(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
+    ConsoleConsumerGroupService(QueueCatalog catalog, MessageSearchService search, ApiNames apis, ConsumerGroupEditor editor) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
+this.editor = editor;
     }
 
     private ConsumerGroupActions actions(Queue queue) {
@@ -62,21 +65,21 @@ private static final int MAX_SHOWN = 10;
     }
 
     void create(QueueReference reference, Map<String, @Nullable Object> attributes) {
-        Queue queue = catalog.findToChange(reference);
-        actions(queue).createGroup(queue, attributes);
+        Queue queue = findToChange(reference);
+        editor.create(queue, attributes);
     }
 
     void change(
             QueueReference reference,
             String group,
             Map<String, @Nullable Object> attributes) {
-        Queue queue = catalog.findToChange(reference);
-        actions(queue).changeGroup(queue, QueueCatalog.consumerGroup(queue, group), attributes);
+        Queue queue = findToChange(reference);
+        editor.change(queue, QueueCatalog.consumerGroup(queue, group), attributes);
     }
 
     void delete(QueueReference reference, String group) {
-        Queue queue = catalog.findToChange(reference);
-        actions(queue).deleteGroup(queue, QueueCatalog.consumerGroup(queue, group));
+        Queue queue = findToChange(reference);
+        editor.delete(queue, QueueCatalog.consumerGroup(queue, group));
     }
 
     CompletableFuture<FilterTrial> tryFilter(
@@ -109,5 +112,11 @@ private static final int MAX_SHOWN = 10;
                 view.id(),
                 view.body() == null ? "" : view.body(),
                 filter.selects(found.message().attributes()));
+    }
+
+    private Queue findToChange(QueueReference reference) {
+        Queue queue = catalog.findToChange(reference);
+        actions(queue); // refuses the queues of other APIs
+        return queue;
     }
 }

@@ -9,11 +9,13 @@ import dev.polyqueue.admin.console.queue.QueueOrder.Position;
 import dev.polyqueue.admin.console.task.TaskView;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.api.QueueEditor;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -26,7 +28,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -45,6 +49,7 @@ class ConsoleQueueService {
     private final BulkTaskService tasks;
     private final Clocks clocks;
     private final ApiNames apis;
+private final Map<Provider, QueueEditor> editors;
 
     ConsoleQueueService(
             QueueCatalog catalog,
@@ -54,7 +59,7 @@ class ConsoleQueueService {
             MoveTaskService redrives,
             BulkTaskService tasks,
             Clocks clocks,
-            ApiNames apis) {
+            ApiNames apis, List<QueueEditor> editors) {
         this.catalog = catalog;
         this.counts = counts;
         this.queues = queues;
@@ -63,6 +68,7 @@ class ConsoleQueueService {
         this.tasks = tasks;
         this.clocks = clocks;
         this.apis = apis;
+this.editors = editors.stream().collect(Collectors.toMap(QueueEditor::provider, editor -> editor));
     }
 
     QueuePage list(
@@ -155,7 +161,7 @@ return CompletableFuture.allOf(groups.toArray(CompletableFuture[]::new)).thenApp
             @Nullable String account,
             @Nullable String region,
             Map<String, @Nullable Object> attributes) {
-QueueKey created = apis.of(api.provider()).create(apis.of(api.provider()).owner(account, region), attributes);
+QueueKey created = editor(api.provider()).create(apis.of(api.provider()).owner(account, region), attributes);
 catalog.refresh();
 Queue queue = catalog.find(new QueueReference(created.name(), api, created.account(), created.region()));
 return QueueView.of(catalog.currentEntry(queue), null, counts);
@@ -163,13 +169,13 @@ return QueueView.of(catalog.currentEntry(queue), null, counts);
 
     void change(QueueReference reference, Map<String, @Nullable Object> attributes) {
         Queue queue = catalog.findToChange(reference);
-        apis.of(queue).change(queue, attributes);
+        editor(queue.key().provider()).change(queue, attributes);
         catalog.refresh();
     }
 
     void delete(QueueReference reference) {
         Queue queue = catalog.findToChange(reference);
-        apis.of(queue).delete(queue, queues);
+        editor(queue.key().provider()).delete(queue);
         catalog.refresh();
     }
 
@@ -199,4 +205,8 @@ return QueueView.of(catalog.currentEntry(queue), null, counts);
     void stopRedrive(QueueReference reference) {
         redrives.latest(catalog.findToChange(reference), 1).forEach(task -> redrives.cancel(task.id()));
     }
+
+    private QueueEditor editor(Provider provider) {
+return Objects.requireNonNull(editors.get(provider));
+}
 }

@@ -24,7 +24,6 @@ import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Report;
 import dev.polyqueue.provisioning.Report.Change;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,18 +33,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue that a file declares.
+ * A queue that a queue file or a console request declares.
  *
- * @param type null if the file does not say
- * @param policy null if the file does not say
- * @param byKey for each key in the file, how it changes a queue
+ * @param attributes the attributes that the 2015 API can set
+ * @param type null if it is not declared, like the policy and the tags
+ * @param byKey for each declared key, how it changes a queue
  */
 record DeclaredQueue(
         Location location,
         Location policyLocation,
         QueueKey key,
-        @Nullable QueueType type,
-        @Nullable DlqPolicy policy,
+        QueueAttributes attributes, @Nullable QueueType type, @Nullable DlqPolicy policy, @Nullable Map<String, String> tags,
         Map<String, UnaryOperator<QueueDefinition>> byKey)
         implements Declared {
 
@@ -57,14 +55,35 @@ record DeclaredQueue(
             .flatMap(List::stream)
             .toList();
 
-    /** Returns null if its account is left out, or it is invalid, and then adds the reasons to the problems. */
-    static @Nullable DeclaredQueue read(
-            Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
-        Section section = new Section(value, "an MNS queue", KEYS, problems);
-        SectionReader<QueueAttributes> reader = new SectionReader<>(section, QueueAttributes.class, requests, problems);
+    /** Reads a complete queue. Returns null if it is invalid, or if its account is skipped. */
+    static @Nullable DeclaredQueue read(Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
+        SectionReader<QueueAttributes> reader = reader(value, requests, problems);
         int before = problems.count();
-        Map<String, UnaryOperator<QueueDefinition>> byKey =
-                new LinkedHashMap<>(reader.readEach(Map.of(), only -> only::applyTo));
+        String name = reader.name(Names::checkQueue);
+        String account = reader.account(settings, accounts);
+        QueueKey key = new QueueKey(Provider.ALIBABA, account == null ? "" : account, reader.region(settings), name == null ? "" : name);
+        DeclaredQueue queue = readAttributes(reader, key);
+        if (queue == null || name == null || account == null || problems.count() > before) {
+            return null;
+        }
+        queue.checkPolicy(target -> true, problems);
+        return problems.count() > before ? null : queue;
+    }
+
+    /** Reads changes to an existing queue. Returns null if they are invalid. */
+    static @Nullable DeclaredQueue readChanges(Value value, QueueKey key, RequestReader requests, Problems problems) {
+        return readAttributes(reader(value, requests, problems), key);
+    }
+
+    private static SectionReader<QueueAttributes> reader(Value value, RequestReader requests, Problems problems) {
+        return new SectionReader<>(new Section(value, "an MNS queue", KEYS, problems), QueueAttributes.class, requests, problems);
+    }
+
+    private static @Nullable DeclaredQueue readAttributes(SectionReader<QueueAttributes> reader, QueueKey key) {
+        Section section = reader.section();
+        Problems problems = reader.problems();
+        int before = problems.count();
+        Map<String, UnaryOperator<QueueDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
         DlqPolicy policy = policy(section, problems);
         if (policy != null) {
             byKey.put(DlqPolicy.NAME, policy::applyTo);
@@ -78,17 +97,7 @@ record DeclaredQueue(
         QueueType type = typeText == null
                 ? null
                 : problems.check(section.location(QueueType.NAME), MnsException.class, () -> QueueType.parse(typeText));
-        String name = reader.name(Names::checkQueue);
-        String account = reader.account(settings, accounts);
-        String region = reader.region(settings);
-        if (name == null || account == null || problems.count() > before) {
-            return null;
-        }
-        QueueKey key = new QueueKey(Provider.ALIBABA, account, region, name);
-        DeclaredQueue queue =
-                new DeclaredQueue(section.location(), section.location(DlqPolicy.NAME), key, type, policy, byKey);
-        queue.checkPolicy(target -> true, problems);
-        return problems.count() > before ? null : queue;
+        return problems.count() > before ? null : new DeclaredQueue(section.location(), section.location(DlqPolicy.NAME), key, reader.read(), type, policy, tags, byKey);
     }
 
     private static @Nullable DlqPolicy policy(Section queue, Problems problems) {

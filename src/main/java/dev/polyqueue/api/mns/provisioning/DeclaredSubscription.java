@@ -5,6 +5,7 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
 import dev.polyqueue.api.mns.subscription.SubscribeRequest;
+import dev.polyqueue.api.mns.subscription.SubscriptionAttributes;
 import dev.polyqueue.api.mns.subscription.SubscriptionDlqPolicy;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
@@ -47,8 +48,8 @@ record DeclaredSubscription(
         Map<String, UnaryOperator<Subscription.Definition>> byKey)
         implements Declared {
 
-    private static final String ENDPOINT = "Endpoint";
-    private static final String FORMAT = "NotifyContentFormat";
+    static final String ENDPOINT = "Endpoint";
+    static final String FORMAT = "NotifyContentFormat";
     private static final String POLICY = SubscriptionDlqPolicy.KEY;
     private static final String CREATE_AGAIN = "; delete the subscription and restart the server to create it again";
     private static final List<String> KEYS = Stream.of(
@@ -72,7 +73,8 @@ record DeclaredSubscription(
         return List.copyOf(subscriptions.values());
     }
 
-    private static @Nullable DeclaredSubscription read(
+    /** Returns null if the subscription is invalid. */
+    static @Nullable DeclaredSubscription read(
             Value value, TopicKey topic, RequestReader requests, Problems problems) {
         Section section = new Section(value, "an MNS subscription", KEYS, problems);
         SectionReader<SubscribeRequest> reader =
@@ -98,6 +100,22 @@ record DeclaredSubscription(
                         topic,
                         reader.read().toDraft(name).withDeadLetterQueue(policy == null ? null : policy.queue()),
                         byKey);
+    }
+
+    /**
+     * Changes to an existing subscription.
+     *
+     * @param policy null to keep the present one
+     */
+    record Changes(SubscriptionAttributes attributes, @Nullable SubscriptionDlqPolicy policy) {}
+
+    /** Returns null if an attribute is invalid. */
+    static @Nullable Changes readChanges(Value value, RequestReader requests, Problems problems) {
+        Section section = new Section(value, "an MNS subscription", KEYS, problems);
+        SectionReader<SubscriptionAttributes> reader = new SectionReader<>(section, SubscriptionAttributes.class, requests, problems);
+        SubscriptionAttributes attributes = problems.check(section.location(), MnsException.class, () -> reader.read());
+        SubscriptionDlqPolicy policy = readPolicy(section, problems);
+        return attributes == null ? null : new Changes(attributes, policy);
     }
 
     private static @Nullable SubscriptionDlqPolicy readPolicy(Section section, Problems problems) {

@@ -1,30 +1,23 @@
 package dev.polyqueue.api.mns.provisioning;
 
 import dev.polyqueue.api.mns.MnsSettings;
-import dev.polyqueue.api.mns.Names;
-import dev.polyqueue.api.mns.Tags;
-import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
-import dev.polyqueue.api.mns.topic.TopicAttributes;
 import dev.polyqueue.api.mns.xml.RequestReader;
-import dev.polyqueue.api.mns.xml.XmlBinder;
-import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.topic.TopicService;
-import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
+import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
@@ -33,10 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
@@ -78,8 +68,8 @@ public final class MnsSection implements ApiSection {
             for (Value value : section.items(TOPICS)) {
                 DeclaredTopic topic = DeclaredTopic.read(value, settings, accounts, requests, problems);
                 if (topic != null) {
-                    String what = "the topic " + topic.key.name() + " of this account and region";
-                    problems.addUnique(topics, topic.key, topic, what);
+                    String what = "the topic " + topic.key().name() + " of this account and region";
+                    problems.addUnique(topics, topic.key(), topic, what);
                 }
             }
         }
@@ -105,7 +95,7 @@ public final class MnsSection implements ApiSection {
                     key -> engine.topics().find(key).map(Topic::definition),
                     problems);
             topics.values().stream()
-                    .flatMap(topic -> topic.subscriptions.stream())
+                    .flatMap(topic -> topic.subscriptions().stream())
                     .forEach(subscription -> subscription.checkDeadLetterQueue(
                             key -> queues.containsKey(key)
                                     || engine.queues().find(key).isPresent(),
@@ -124,13 +114,13 @@ public final class MnsSection implements ApiSection {
                 Problems problems) {
             for (DeclaredTopic topic : topics.values()) {
                 TopicDefinition definition = presentTopics
-                        .apply(topic.key)
-                        .map(topic.attributes::applyTo)
-                        .orElseGet(topic.attributes::definition);
-                for (DeclaredSubscription subscription : topic.subscriptions) {
+                        .apply(topic.key())
+                        .map(topic.attributes()::applyTo)
+                        .orElseGet(topic.attributes()::definition);
+                for (DeclaredSubscription subscription : topic.subscriptions()) {
                     String name = subscription.draft().endpoint().queue();
                     if (name != null) {
-                        QueueKey key = topic.key.queue(name);
+                        QueueKey key = topic.key().queue(name);
                         Optional<QueueDefinition> queue = after(key, presentQueues.apply(key));
                         problems.check(
                                 subscription.endpointLocation(),
@@ -156,72 +146,8 @@ public final class MnsSection implements ApiSection {
                 problems.check(queue.location(), MnsException.class, () -> queue.apply(engine.queues(), report));
             }
             for (DeclaredTopic topic : topics.values()) {
-                problems.check(topic.location, MnsException.class, () -> topic.apply(engine.topics(), report));
+                problems.check(topic.location(), MnsException.class, () -> topic.apply(engine.topics(), report));
             }
-        }
-    }
-
-    /** @param byKey for each key in the file, how it changes a topic */
-    private record DeclaredTopic(
-            Location location,
-            TopicKey key,
-            TopicAttributes attributes,
-            Map<String, UnaryOperator<TopicDefinition>> byKey,
-            List<DeclaredSubscription> subscriptions)
-            implements Declared {
-
-        private static final String TAGS = "tags";
-        private static final String SUBSCRIPTIONS = "subscriptions";
-        private static final List<String> KEYS = Stream.of(
-                        SectionReader.OWN_KEYS,
-                        XmlBinder.elementNames(TopicAttributes.class),
-                        List.of(TAGS, SUBSCRIPTIONS))
-                .flatMap(List::stream)
-                .toList();
-
-        /** Returns null if its account is left out, or it is invalid, and then adds the reasons to the problems. */
-        static @Nullable DeclaredTopic read(
-                Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
-            Section section = new Section(value, "an MNS topic", KEYS, problems);
-            SectionReader<TopicAttributes> reader =
-                    new SectionReader<>(section, TopicAttributes.class, requests, problems);
-            int before = problems.count();
-            Map<String, UnaryOperator<TopicDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
-            Map<String, String> tags = section.texts(TAGS);
-            if (tags != null) {
-                problems.check(section.location(TAGS), MnsException.class, () -> Tags.check(tags));
-                byKey.put(TAGS, definition -> definition.withTags(tags));
-            }
-            List<Value> subscriptions = section.items(SUBSCRIPTIONS);
-            String name = reader.name(Names::checkTopic);
-            String account = reader.account(settings, accounts);
-            TopicKey key = new TopicKey(
-                    Provider.ALIBABA,
-                    account == null ? "" : account,
-                    reader.region(settings),
-                    name == null ? "" : name);
-            List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
-            return problems.count() > before || name == null || account == null
-                    ? null
-                    : new DeclaredTopic(section.location(), key, reader.read(), byKey, declared);
-        }
-
-        @Override
-        public String title() {
-            return "MNS topic " + key.name();
-        }
-
-        void apply(TopicService topics, Report report) {
-            report.provision(
-                    this,
-                    () -> topics.find(key),
-                    () -> topics.create(key, SectionReader.applyAll(byKey, attributes.definition())),
-                    present -> Change.of(
-                            present.definition(),
-                            byKey,
-                            () -> topics.change(key, before -> SectionReader.applyAll(byKey, before))),
-                    MnsErrors::unavailable);
-            subscriptions.forEach(subscription -> subscription.apply(topics, report));
         }
     }
 }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 record SectionReader<R>(Section section, Class<R> type, RequestReader requests, Problems problems) {
 
     static final String NAME = "name";
-    private static final String ACCOUNT = "account";
-    private static final String REGION = "region";
+    static final String ACCOUNT = "account";
+    static final String REGION = "region";
 
     /** The keys of queues and topics besides their attributes. */
     static final List<String> OWN_KEYS = List.of(NAME, ACCOUNT, REGION);

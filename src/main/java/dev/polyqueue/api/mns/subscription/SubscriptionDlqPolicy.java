@@ -1,9 +1,8 @@
 package dev.polyqueue.api.mns.subscription;
 
-import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.queue.DlqPolicy;
 import dev.polyqueue.engine.topic.Subscription;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,22 +19,12 @@ public record SubscriptionDlqPolicy(@Nullable String queue) {
     public static final List<String> MEMBERS = List.of(DlqPolicy.ENABLED, DlqPolicy.TARGET);
 
     /**
-     * Reads the members of a policy, which is enabled by default.
+     * Reads the members of a policy. It is enabled unless it says otherwise.
      *
-     * @throws MnsException if a member is unknown, invalid or missing
+     * @throws MnsException if a member is invalid or missing
      */
-    public static SubscriptionDlqPolicy read(Map<?, ?> members) {
-        Map<String, String> texts = new HashMap<>();
-        members.forEach((name, value) -> {
-            if (!MEMBERS.contains(String.valueOf(name))) {
-                throw MnsErrors.invalidArgument(
-                        "The DlqPolicy of a subscription has no " + name + ", only " + String.join(" and ", MEMBERS));
-            }
-            if (value != null) {
-                texts.put(String.valueOf(name), value.toString());
-            }
-        });
-        return new SubscriptionDlqPolicy(DlqPolicy.declared(texts).checkedTarget());
+    public static SubscriptionDlqPolicy read(Map<String, String> members) {
+        return new SubscriptionDlqPolicy(DlqPolicy.declared(members).checkedTarget());
     }
 
     public Subscription.Definition applyTo(Subscription.Definition before) {

@@ -39,6 +39,11 @@ public record CreateConsumerGroupDetails(
 
         @Tags @Nullable DefinedTags definedTags) {
 
+    /** A copy for the queue with the given OCID. */
+    public CreateConsumerGroupDetails forQueue(String ocid) {
+        return new CreateConsumerGroupDetails(displayName, ocid, filter, isEnabled, deadLetterQueueDeliveryCount, freeformTags, definedTags);
+    }
+
     /** The attributes that can also be changed later. */
     public UpdateConsumerGroupDetails asUpdate() {
         return new UpdateConsumerGroupDetails(

@@ -7,20 +7,13 @@ import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Tenancies;
-import dev.polyqueue.api.oci.consumergroup.ConsumerGroupService;
-import dev.polyqueue.api.oci.consumergroup.CreateConsumerGroupDetails;
-import dev.polyqueue.api.oci.consumergroup.UpdateConsumerGroupDetails;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.api.oci.filter.InvalidFilterException;
 import dev.polyqueue.api.oci.message.MessageIds;
 import dev.polyqueue.api.oci.message.MessageMetadata;
 import dev.polyqueue.api.oci.message.PutMessagesDetailsEntry;
-import dev.polyqueue.api.oci.queue.CreateQueueDetails;
-import dev.polyqueue.api.oci.queue.OciQueueService;
-import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueue;
-import dev.polyqueue.api.oci.resource.Precondition;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
 import dev.polyqueue.api.oci.validation.DetailsReader;
 import dev.polyqueue.api.oci.web.OciHandlerMapping;
@@ -30,8 +23,6 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import jakarta.validation.Validator;
 import java.util.HashMap;
@@ -71,23 +62,16 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
             Map.entry("TooManyRequests", 429),
             Map.entry("InternalServerError", 500),
             Map.entry("ServiceUnavailable", 503));
-
-    private final OciQueueService queues;
-    private final ConsumerGroupService consumerGroups;
     private final FilterLanguage filters;
     private final OciHandlerMapping mapping;
     private final DetailsReader reader;
 
     OciQueueAdminAdapter(
             OciSettings settings,
-            OciQueueService queues,
-            ConsumerGroupService consumerGroups,
             FilterLanguage filters,
             OciHandlerMapping mapping,
             Validator validator) {
-        super(new Account(Provider.OCI, Tenancies.DEFAULT_ACCOUNT, settings.region()), OciException.class);
-        this.queues = queues;
-        this.consumerGroups = consumerGroups;
+        super(new Account(Provider.OCI, Tenancies.DEFAULT_ACCOUNT, settings.region()));
         this.filters = filters;
         this.mapping = mapping;
         this.reader = new DetailsReader(validator);
@@ -126,55 +110,8 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
     }
 
     @Override
-    public QueueKey create(Account owner, Map<String, ?> attributes) {
-        if (!Tenancies.isAccount(owner.id())) {
-            throw new InvalidRequestException(
-                    "The account must have 12 digits or be " + Tenancies.DEFAULT_ACCOUNT + ", but it is " + owner.id());
-        }
-        return translateErrors(() -> queues.create(owner.id(), read(attributes, CreateQueueDetails.class)));
-    }
-
-    @Override
-    public void change(Queue queue, Map<String, ?> attributes) {
-        translateErrors(() ->
-                queues.update(new OciQueue(queue), read(attributes, UpdateQueueDetails.class), Precondition.NOT_BUSY));
-    }
-
-    @Override
-    public void delete(Queue queue, QueueService engine) {
-        translateErrors(() -> {
-            queues.delete(new OciQueue(queue));
-            return queue;
-        });
-    }
-
-    @Override
     public String groupName(Queue queue, ConsumerGroup consumerGroup) {
-        return view(queue, consumerGroup).displayName();
-    }
-
-    @Override
-    public void createGroup(Queue queue, Map<String, ?> attributes) {
-        checkKnown(attributes, UpdateConsumerGroupDetails.class);
-        Map<String, @Nullable Object> fields = new HashMap<>(attributes);
-        fields.put("queueId", new OciQueue(queue).id());
-        translateErrors(
-                () -> consumerGroups.create(queue.account(), reader.read(fields, CreateConsumerGroupDetails.class)));
-    }
-
-    @Override
-    public void changeGroup(Queue queue, ConsumerGroup consumerGroup, Map<String, ?> attributes) {
-        translateErrors(() -> consumerGroups.update(
-                view(queue, consumerGroup), read(attributes, UpdateConsumerGroupDetails.class), Precondition.NOT_BUSY));
-    }
-
-    @Override
-    public void deleteGroup(Queue queue, ConsumerGroup consumerGroup) {
-        translateErrors(() -> consumerGroups.delete(view(queue, consumerGroup), Precondition.NOT_BUSY));
-    }
-
-    private static OciConsumerGroup view(Queue queue, ConsumerGroup consumerGroup) {
-        return new OciConsumerGroup(new OciQueue(queue), consumerGroup);
+        return new OciConsumerGroup(new OciQueue(queue), consumerGroup).displayName();
     }
 
     @Override
@@ -183,21 +120,6 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
             return filters.compile(text);
         } catch (InvalidFilterException invalid) {
             throw new InvalidRequestException(String.valueOf(invalid.getMessage()));
-        }
-    }
-
-    private <T extends Record> T read(Map<String, ?> fields, Class<T> type) {
-        checkKnown(fields, type);
-        return reader.read(fields, type);
-    }
-
-    /** Refuses unknown fields, which the API itself would ignore. */
-    private static void checkKnown(Map<String, ?> fields, Class<? extends Record> type) {
-        List<String> known = DetailsReader.fieldNames(type);
-        for (String name : fields.keySet()) {
-            if (!known.contains(name)) {
-                throw new InvalidRequestException(name + " cannot be set, only " + String.join(", ", known));
-            }
         }
     }
 

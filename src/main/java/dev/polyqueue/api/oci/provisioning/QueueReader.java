@@ -27,13 +27,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the declaration of a queue with its consumer groups, as if its sections were the bodies of requests. Each key is
- * also read separately, so that errors are reported at its position.
+ * Reads the declaration of a queue or consumer group, from a queue file or a console request, by the rules for the
+ * API's request bodies. Each key is also read separately, so that a mistake is reported at its location.
  */
 final class QueueReader {
 
-    private static final String CONSUMER_GROUPS = "consumerGroups";
-    private static final String RETENTION = "retentionInSeconds";
+    static final String CONSUMER_GROUPS = "consumerGroups";
+    static final String RETENTION = "retentionInSeconds";
     private static final List<String> ATTRIBUTES = DetailsReader.fieldNames(CreateQueueDetails.class);
     private static final List<String> KEYS =
             Stream.concat(ATTRIBUTES.stream(), Stream.of(CONSUMER_GROUPS)).toList();
@@ -59,8 +59,7 @@ final class QueueReader {
         if (defaultCompartment == null) {
             section.requiredText(ResourceAttributes.COMPARTMENT);
         }
-        section.items(ResourceAttributes.CAPABILITIES)
-                .forEach(capability -> new Section(capability, "a capability", CAPABILITY_KEYS, problems));
+        checkCapabilityKeys(section);
         Map<String, UnaryOperator<QueueDefinition>> byKey = readEach(
                 section,
                 ATTRIBUTES,
@@ -84,13 +83,31 @@ final class QueueReader {
                 consumerGroups(section, Capabilities.of(queue.capabilities())));
     }
 
+    /**
+     * Reads changes to an existing queue or consumer group. Returns null if they are invalid.
+     *
+     * @param what the object in messages, such as {@code an OCI queue}
+     * @param type the body of the API's update request
+     */
+    <T extends Record> @Nullable T readChanges(Value value, String what, Class<T> type) {
+        List<String> keys = DetailsReader.fieldNames(type);
+        Section section = new Section(value, what, keys, problems);
+        checkCapabilityKeys(section);
+        return problems.check(section.location(), OciException.class, () -> reader.read(fields(section, keys), type));
+    }
+
+    /** The API ignores unknown fields, but in a declaration they are probably typos. */
+    private void checkCapabilityKeys(Section queue) {
+        queue.items(ResourceAttributes.CAPABILITIES).forEach(capability -> new Section(capability, "a capability", CAPABILITY_KEYS, problems));
+    }
+
     /** @param capabilities null if the queue is invalid, so that they are unknown */
     private List<DeclaredConsumerGroup> consumerGroups(Section section, @Nullable Capabilities capabilities) {
         Capabilities known = Objects.requireNonNullElse(capabilities, Capabilities.of(null));
         Map<String, DeclaredConsumerGroup> consumerGroups = new LinkedHashMap<>();
         for (Value value : section.items(CONSUMER_GROUPS)) {
             DeclaredConsumerGroup consumerGroup =
-                    consumerGroup(value, String.valueOf(section.text(ResourceAttributes.DISPLAY_NAME)));
+                    readConsumerGroup(value, String.valueOf(section.text(ResourceAttributes.DISPLAY_NAME)));
             if (consumerGroup != null) {
                 add(consumerGroup, consumerGroups, known.primaryName());
             }
@@ -106,7 +123,8 @@ final class QueueReader {
         return List.copyOf(consumerGroups.values());
     }
 
-    private @Nullable DeclaredConsumerGroup consumerGroup(Value value, String queue) {
+    /** Returns null if the consumer group is invalid. */
+    @Nullable DeclaredConsumerGroup readConsumerGroup(Value value, String queue) {
         Section section = new Section(value, "an OCI consumer group", CONSUMER_GROUP_KEYS, problems);
         String name = section.requiredText(ResourceAttributes.DISPLAY_NAME);
         int before = problems.count();

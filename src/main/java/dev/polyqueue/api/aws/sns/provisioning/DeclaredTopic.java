@@ -45,6 +45,11 @@ record DeclaredTopic(
         return TopicDefinitions.create(name, Map.of(TopicAttributes.FIFO_TOPIC, fifo), 0);
     }
 
+    /** The definition of the topic if it is created now. */
+    TopicDefinition definition(long now) {
+return applyTo(initial(key.name()), now);
+}
+
     /** Checks that an existing topic and its subscriptions can be changed as declared. */
     void check(EngineServices engine, Problems problems) {
         long now = engine.clocks().now(key.account());
@@ -67,7 +72,7 @@ record DeclaredTopic(
         report.provision(
                 this,
                 () -> topics.find(key),
-                () -> topics.create(key, applyTo(initial(key.name()), now)),
+                () -> topics.create(key, definition(now)),
                 present -> new Change<>(
                         differences(present.definition(), now),
                         () -> topics.edit(key, locked -> locked.define(applyTo(locked.topic(), now)))),

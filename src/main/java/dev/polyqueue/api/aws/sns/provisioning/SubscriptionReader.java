@@ -15,7 +15,9 @@ import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
@@ -26,13 +28,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the declaration of a subscription. */
+/** Reads the declaration of a subscription, from a queue file or a console request. */
 final class SubscriptionReader {
 
-    private static final String ENDPOINT = "Endpoint";
+    static final String ENDPOINT = "Endpoint";
 
     /** Names the subscribed queue: an alternative to protocol and endpoint that needs no ARN. */
-    private static final String QUEUE = "queue";
+    static final String QUEUE = "queue";
 
     /** Names the dead-letter queue: an alternative to {@code RedrivePolicy} that needs no ARN. */
     private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
@@ -65,6 +67,23 @@ final class SubscriptionReader {
         return new SubscriptionReader(value, rules, placement, problems).read();
     }
 
+    /**
+     * Reads changes to an existing subscription. They are checked together when they are applied.
+     *
+     * @param placement has the account that owns the subscription, and therefore its dead-letter queue
+     */
+    static Map<String, String> readChanges(Value value, SubscriptionRules rules, Placement placement, Problems problems) {
+        SubscriptionReader reader = new SubscriptionReader(value, rules, placement, problems);
+        Map<String, String> changes = new LinkedHashMap<>();
+        Stream.concat(Stream.of(ROLE_ARN), ATTRIBUTES.stream()).forEach(name -> {
+            String text = reader.attribute(name);
+            if (text != null) {
+                changes.put(name, text);
+            }
+        });
+        return changes;
+    }
+
     private @Nullable DeclaredSubscription read() {
         boolean hasProtocolOrEndpoint = section.value(PROTOCOL) != null || section.value(ENDPOINT) != null;
         if (hasProtocolOrEndpoint == (section.value(QUEUE) != null)) {
@@ -95,16 +114,24 @@ final class SubscriptionReader {
             return null;
         }
         for (String name : ATTRIBUTES) {
-            boolean byName = name.equals(REDRIVE_POLICY) && section.value(DEAD_LETTER_QUEUE) != null;
-            String text = byName ? redrivePolicy() : reader.text(name);
+            String text = attribute(name);
             if (text != null) {
                 attributes.put(name, text);
-                if (!isValid(byName ? DEAD_LETTER_QUEUE : name, declared(protocol, endpoint, attributes))) {
+                if (!isValid(keyOf(name), declared(protocol, endpoint, attributes))) {
                     attributes.remove(name);
                 }
             }
         }
         return declared(protocol, endpoint, attributes);
+    }
+
+    /** The key under which the declaration has an attribute. */
+    private String keyOf(String attribute) {
+        return attribute.equals(REDRIVE_POLICY) && section.value(DEAD_LETTER_QUEUE) != null ? DEAD_LETTER_QUEUE : attribute;
+    }
+
+    private @Nullable String attribute(String name) {
+        return keyOf(name).equals(DEAD_LETTER_QUEUE) ? redrivePolicy() : reader.text(name);
     }
 
     private boolean isValid(String key, DeclaredSubscription subscription) {
@@ -129,7 +156,7 @@ final class SubscriptionReader {
         return queue == null ? null : Json.write(Map.of("deadLetterTargetArn", queue));
     }
 
-    /** The ARN of the queue that a key names, in the account and region of the topic; null if the name is invalid. */
+    /** The ARN of the queue that a key names, in the subscription's account and region; null if the name is invalid. */
     private @Nullable String queueArn(String key) {
         String name = section.text(key);
         if (name == null) {
@@ -141,6 +168,6 @@ final class SubscriptionReader {
             problems.add(section.location(key), key + " must be the name of a queue, not \"" + name + "\"");
             return null;
         }
-        return QueueArn.of(rules.topic().key().queue(name)).toString();
+        return QueueArn.of(new QueueKey(Provider.AWS, placement.account(), placement.region(), name)).toString();
     }
 }

@@ -23,14 +23,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the declaration of a topic. */
+/** Reads the declaration of a topic, from a queue file or a console request. */
 final class TopicReader {
 
     static final String TAGS = "tags";
     static final String MAXIMUM_MESSAGE_SIZE = "MaximumMessageSize";
 
     private static final String NAME = "name";
-    private static final String SUBSCRIPTIONS = "subscriptions";
+    static final String SUBSCRIPTIONS = "subscriptions";
     private static final Predicate<String> BOOLEAN =
             Pattern.compile("(?i)true|false").asMatchPredicate();
     private static final List<String> FIFO_ONLY = List.of(

@@ -5,15 +5,12 @@ import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.AwsSettings;
-import dev.polyqueue.api.aws.Described;
 import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
 import dev.polyqueue.api.aws.sqs.SqsErrorShape;
-import dev.polyqueue.api.aws.sqs.SqsValidator;
 import dev.polyqueue.api.aws.sqs.message.SqsSendService;
-import dev.polyqueue.api.aws.sqs.queue.CreateQueueRequest;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
@@ -23,7 +20,6 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.EnumSet;
@@ -60,20 +56,17 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
     private final AwsSettings settings;
     private final SqsQueueService queues;
     private final SqsSendService sender;
-    private final SqsValidator validator;
     private final AwsActionHandlerMapping mapping;
 
     SqsQueueAdminAdapter(
             AwsSettings settings,
             SqsQueueService queues,
             SqsSendService sender,
-            SqsValidator validator,
             AwsActionHandlerMapping sqsHandlerMapping) {
-        super(new Account(Provider.AWS, settings.account(), settings.region()), AwsException.class);
+        super(new Account(Provider.AWS, settings.account(), settings.region()));
         this.settings = settings;
         this.queues = queues;
         this.sender = sender;
-        this.validator = validator;
         this.mapping = sqsHandlerMapping;
     }
 
@@ -89,29 +82,6 @@ class SqsQueueAdminAdapter extends QueueAdminAdapter {
                 QueueAttribute.QUEUE_ARN.wireName(), QueueArn.of(queue.key()).toString());
         QueueAttributes.of(queue).forEach((attribute, value) -> attributes.put(attribute.wireName(), value));
         return attributes;
-    }
-
-    @Override
-    public QueueKey create(Account owner, Map<String, ?> attributes) {
-        Described.checkOwner(owner);
-        QueueKey key =
-                new QueueKey(Provider.AWS, owner.id(), owner.region(), String.valueOf(attributes.get(Described.NAME)));
-        return translateErrors(() -> {
-            DescribedQueue queue = DescribedQueue.read(key, attributes);
-            CreateQueueRequest request = new CreateQueueRequest(
-                    key.name(), queue.attributes(), Objects.requireNonNullElse(queue.tags(), Map.of()));
-            validator.check(request);
-            return queues.create(request, owner.id(), owner.region());
-        });
-    }
-
-    @Override
-    public void change(Queue queue, Map<String, ?> attributes) {
-        DescribedQueue changes = DescribedQueue.read(queue.key(), attributes);
-        translateErrors(() -> {
-            queues.setAttributes(queue, changes.attributes(), changes.tags());
-            return queue;
-        });
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.polyqueue.api.aws.sqs.queue.QueueNames;
 import dev.polyqueue.api.aws.sqs.queue.RedrivePolicy;
 import dev.polyqueue.api.aws.sqs.queue.Tags;
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Location;
@@ -27,18 +28,18 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the declaration of a queue. */
+/** Reads the declaration of a queue, from a queue file or a console request. */
 final class QueueReader {
 
-    private static final String NAME = "name";
-    private static final String TAGS = "tags";
+    static final String NAME = "name";
+    static final String TAGS = "tags";
 
     /** Names the dead-letter queue: an alternative to {@code RedrivePolicy} that needs no ARN. */
     private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
 
     private static final String MAX_RECEIVE_COUNT = "maxReceiveCount";
     private static final String REDRIVE_POLICY = QueueAttribute.REDRIVE_POLICY.wireName();
-    private static final String FIFO_QUEUE = QueueAttribute.FIFO_QUEUE.wireName();
+    static final String FIFO_QUEUE = QueueAttribute.FIFO_QUEUE.wireName();
     private static final List<String> KEYS = Stream.of(
                     Stream.of(NAME, Placement.ACCOUNT, Placement.REGION),
                     QueueAttribute.settable().stream(),
@@ -50,19 +51,46 @@ final class QueueReader {
 
     private final Section section;
     private final Problems problems;
-    private final @Nullable String givenName;
     private final QueueKind kind;
     private final Placement placement;
     private final QueueKey key;
 
-    private QueueReader(Value value, AwsSettings settings, AccountMapping accounts, Problems problems) {
-        this.section = new Section(value, "an SQS queue", KEYS, problems);
+    private QueueReader(Section section, QueueKey key, QueueKind kind, Placement placement, Problems problems) {
+        this.section = section;
+        this.key = key;
+        this.kind = kind;
+        this.placement = placement;
         this.problems = problems;
-        this.givenName = section.requiredText(NAME);
+    }
+
+    /** Reads a complete queue. Returns null if it has no valid name, or if its account is skipped. */
+    static @Nullable DeclaredQueue read(Value value, AwsSettings settings, AccountMapping accounts, Problems problems) {
+        Section section = section(value, problems);
+        String givenName = section.requiredText(NAME);
         String name = Objects.requireNonNullElse(givenName, ""); // to report other mistakes too
-        this.kind = kind(section.value(FIFO_QUEUE), name);
-        this.placement = Placement.read(section, settings, accounts);
-        this.key = new QueueKey(Provider.AWS, placement.account(), placement.region(), name);
+        QueueKind kind = kind(section.value(FIFO_QUEUE), name);
+        Placement placement = Placement.read(section, settings, accounts);
+        QueueKey key = new QueueKey(Provider.AWS, placement.account(), placement.region(), name);
+        QueueReader reader = new QueueReader(section, key, kind, placement, problems);
+        boolean hasValidName = givenName != null && reader.isValidName(givenName);
+        DeclaredQueue queue = reader.readAttributes();
+        problems.check(queue.location(), AwsException.class, () -> { // rules that involve several attributes
+            QueueAttributes.checkTogether(queue.attributes());
+            QueueAttributes.newQueue(kind, queue.attributes(), queue.tags());
+        });
+        return hasValidName && placement.wanted() ? queue : null;
+    }
+
+    /** Reads changes to an existing queue. Rules that involve its other attributes are checked when they are applied. */
+    static DeclaredQueue readChanges(Value value, Queue queue, Problems problems) {
+        Placement placement = Placement.of(queue.account(), queue.key().region());
+        DeclaredQueue changes = new QueueReader(section(value, problems), queue.key(), queue.kind(), placement, problems).readAttributes();
+        problems.check(changes.location(), AwsException.class, () -> QueueAttributes.checkTogether(changes.attributes()));
+        return changes;
+    }
+
+    private static Section section(Value value, Problems problems) {
+        return new Section(value, "an SQS queue", KEYS, problems);
     }
 
     /** Uses the suffix of the queue's name if {@code FifoQueue} is neither true nor false, which is reported elsewhere. */
@@ -73,25 +101,9 @@ final class QueueReader {
         return isFifo ? QueueKind.FIFO : QueueKind.STANDARD;
     }
 
-    /** Returns null if the declaration has no valid queue name, or its account is left out. */
-    static @Nullable DeclaredQueue read(Value value, AwsSettings settings, AccountMapping accounts, Problems problems) {
-        return new QueueReader(value, settings, accounts, problems).read();
-    }
-
-    private @Nullable DeclaredQueue read() {
-        boolean hasValidName = givenName != null && isValidName(givenName);
-        Location redriveLocation =
-                section.location(section.value(DEAD_LETTER_QUEUE) == null ? REDRIVE_POLICY : DEAD_LETTER_QUEUE);
-        DeclaredQueue queue =
-                new DeclaredQueue(section.location(), redriveLocation, key, kind, attributes(), destinations(), tags());
-        problems.check(
-                queue.location(),
-                AwsException.class,
-                () -> { // rules that involve several attributes
-                    QueueAttributes.checkTogether(queue.attributes());
-                    QueueAttributes.newQueue(kind, queue.attributes(), queue.tags());
-                });
-        return hasValidName && placement.wanted() ? queue : null;
+    private DeclaredQueue readAttributes() {
+        Location redriveLocation = section.location(section.value(DEAD_LETTER_QUEUE) == null ? REDRIVE_POLICY : DEAD_LETTER_QUEUE);
+        return new DeclaredQueue(section.location(), redriveLocation, key, kind, attributes(), destinations(), tags());
     }
 
     private boolean isValidName(String name) {
@@ -153,6 +165,9 @@ final class QueueReader {
     }
 
     private @Nullable String redrivePolicy(Value value) {
+if (value instanceof Value.Scalar scalar && scalar.type() == Value.Type.TEXT && scalar.text().isEmpty()) {
+return ""; // removes the policy
+}
         Section redrive = new Section(value, DEAD_LETTER_QUEUE, List.of(NAME, MAX_RECEIVE_COUNT), problems);
         String name = redrive.requiredText(NAME);
         String count = redrive.requiredText(MAX_RECEIVE_COUNT);

@@ -54,7 +54,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
                     problems.add(
                             destination.location(),
                             "the queue " + destination.name() + " of " + forwarding.key()
-                                    + " does not exist in this account and region; declare it");
+                                    + " does not exist in this account and region; declare or create it");
                 }
             });
         }
@@ -78,7 +78,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
             problems.add(
                     queue.redriveLocation(),
                     "the dead-letter queue " + target.name()
-                            + " exists neither in the files nor on the server; declare it");
+                            + " does not exist; declare or create it");
             return;
         }
         try {

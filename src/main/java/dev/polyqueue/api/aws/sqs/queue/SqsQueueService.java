@@ -86,11 +86,13 @@ public class SqsQueueService implements ServerState {
         return new CreateQueueResult(url(key, caller));
     }
 
-    /** Creates a queue on behalf of an account, without checking access. */
-    public QueueKey create(CreateQueueRequest request, String account, String region) {
-        QueueKey key = keyOf(request, account, region);
-        create(key, request);
-        return key;
+    /**
+     * Creates a queue from checked attributes. Like CreateQueue, it succeeds if an equal queue exists, but it checks
+     * nobody's rights.
+     */
+    public void create(QueueDraft draft, Map<QueueAttribute, String> attributes) {
+        String redrivePolicy = attributes.getOrDefault(QueueAttribute.REDRIVE_POLICY, "");
+        createOrCompare(draft, Map.of(QueueAttribute.REDRIVE_POLICY.wireName(), redrivePolicy), attributes);
     }
 
     private static QueueKey keyOf(CreateQueueRequest request, String account, String region) {
@@ -262,24 +264,9 @@ public class SqsQueueService implements ServerState {
     void setAttributes(SetQueueAttributesRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
         checkAccessToDeadLetterQueue(request.attributes(), queue.key(), caller);
-        setAttributes(queue, request.attributes(), null);
-    }
-
-    /**
-     * Changes a queue's attributes and tags atomically. Does not check access.
-     *
-     * @param tags the tags that replace all existing ones; null to keep them
-     */
-    public void setAttributes(Queue queue, Map<String, String> attributes, @Nullable Map<String, String> tags) {
-        Map<QueueAttribute, String> changes = QueueAttributes.check(attributes, queue.kind());
-        RedrivePolicy.check(attributes, queue.key(), queue.kind(), DeadLetterCandidate.in(queues));
-        if (tags != null) {
-            Tags.check(tags, queue.key().name());
-        }
-        change(queue.key(), definition -> {
-            QueueDefinition changed = QueueAttributes.changed(queue, definition, changes);
-            return tags == null ? changed : changed.withTags(tags);
-        });
+        Map<QueueAttribute, String> changes = QueueAttributes.check(request.attributes(), queue.kind());
+RedrivePolicy.check(request.attributes(), queue.key(), queue.kind(), DeadLetterCandidate.in(queues));
+change(queue.key(), definition -> QueueAttributes.changed(queue, definition, changes));
     }
 
     /**

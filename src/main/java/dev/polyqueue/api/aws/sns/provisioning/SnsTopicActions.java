@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sns.console;
+package dev.polyqueue.api.aws.sns.provisioning;
 
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.DELIVERY_POLICY;
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.FILTER_POLICY;
@@ -9,33 +9,26 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttri
 
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
-import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.AwsSettings;
-import dev.polyqueue.api.aws.Described;
-import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.sns.SnsError;
-import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
-import dev.polyqueue.api.aws.sns.topic.TopicDefinitions;
-import dev.polyqueue.api.aws.sns.topic.TopicTags;
-import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Api;
-import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
-import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.push.PushPolicy;
+import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.RequestDeclaration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,15 +36,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import org.springframework.stereotype.Service;
 
-/** Changes topics and subscriptions by the rules of SNS. As in a queue file, a subscription needs no confirmation. */
-@Component
+/**
+ * Describes and changes SNS topics and subscriptions for the console, with the readers of queue files. As in a file, a
+ * new subscription needs no confirmation.
+ */
+@Service
 class SnsTopicActions implements TopicActions {
-
-    private static final String ENDPOINT = "Endpoint";
     private static final Set<String> POLICIES = Set.of(FILTER_POLICY, DELIVERY_POLICY, REDRIVE_POLICY);
 
     private final TopicService topics;
@@ -72,18 +65,12 @@ class SnsTopicActions implements TopicActions {
     }
 
     @Override
-    public TopicKey createTopic(Account owner, Map<String, ?> fields) {
-        Described.checkOwner(owner);
-        Map<String, String> attributes = Described.attributes(fields);
-        String name = Described.text(fields.get(Described.NAME));
-        TopicKey key = new TopicArn(owner.region(), owner.id(), name).key();
-        TopicDefinition definition = translateErrors(() -> TopicTags.added(
-                TopicDefinitions.create(name, attributes, clocks.now(owner.id())),
-                Objects.requireNonNullElse(Described.tags(fields), Map.of())));
-        return topics.create(key, definition)
-                .orElseThrow(() -> new InvalidRequestException("The topic " + name + " exists"))
-                .key();
-    }
+    public TopicKey createTopic(Account owner, Map<String, ?> body) {
+DeclaredTopic topic = new RequestDeclaration(body).ownedBy(owner).withoutNested(TopicReader.SUBSCRIPTIONS)
+.read((value, problems) -> TopicReader.read(value, settings, AccountMapping.AS_DECLARED, problems));
+return topics.create(topic.key(), topic.definition(clocks.now(owner.id())))
+.orElseThrow(() -> new InvalidRequestException("The topic " + topic.key().name() + " already exists")).key();
+}
 
     /** Sorts by endpoint, because subscription names are random. */
     @Override
@@ -125,17 +112,10 @@ class SnsTopicActions implements TopicActions {
     }
 
     @Override
-    public void subscribe(Topic topic, Map<String, ?> fields) {
-        Map<String, String> attributes = attributes(topic, topic.account(), fields);
-        String queue = attributes.remove("queue");
-        String protocol = queue == null ? Described.text(attributes.remove(PROTOCOL)) : "sqs";
-        String endpoint =
-                queue == null ? Described.text(attributes.remove(ENDPOINT)) : arn(topic, topic.account(), queue);
-        String principal =
-                new Arn(Arn.partitionOf(topic.key().region()), "iam", "", topic.account(), "root").toString();
-        Function<Topic, Subscription.Draft> draft =
-                current -> rules(current).draft(protocol, endpoint, attributes, topic.account(), principal);
-        Subscription.Draft wanted = translateErrors(() -> draft.apply(topic));
+    public void subscribe(Topic topic, Map<String, ?> body) {
+        Placement placement = Placement.of(topic.account(), topic.key().region());
+DeclaredSubscription declared = new RequestDeclaration(body).read((value, problems) -> SubscriptionReader.read(value, rules(topic), placement, problems));
+Subscription.Draft wanted = declared.draft(topic.definition());
         pushPolicy.checkEndpoint(wanted.endpoint(), InvalidRequestException::new);
         edit(topic, locked -> {
             Topic current = locked.topic();
@@ -145,15 +125,16 @@ class SnsTopicActions implements TopicActions {
                 }
                 locked.unsubscribe(existing);
             });
-            return locked.subscribe(draft.apply(current));
+            return locked.subscribe(declared.draft(current.definition()));
         });
         pushPolicy.warnIfForbidden(topic.key(), wanted);
     }
 
     @Override
-    public void change(Topic topic, Subscription subscription, Map<String, ?> fields) {
-        Map<String, String> attributes =
-                attributes(topic, SubscriptionAttributes.of(subscription).owner(), fields);
+    public void change(Topic topic, Subscription subscription, Map<String, ?> body) {
+        Placement placement = Placement.of(SubscriptionAttributes.of(subscription).owner(), topic.key().region());
+Map<String, String> attributes = new RequestDeclaration(body).unchangeable(SubscriptionReader.QUEUE, PROTOCOL, SubscriptionReader.ENDPOINT)
+.read((value, problems) -> SubscriptionReader.readChanges(value, rules(topic), placement, problems));
         edit(topic, locked -> {
             Subscription current = current(locked, subscription);
             return locked.change(
@@ -175,43 +156,11 @@ class SnsTopicActions implements TopicActions {
         return locked.topic().subscription(subscription.id()).orElseThrow(SnsError.SUBSCRIPTION_NOT_FOUND::exception);
     }
 
-    /**
-     * Converts the console's fields to the subscription attributes of the API.
-     *
-     * @param owner the account of the subscription, and so of its dead-letter queue
-     */
-    private static Map<String, String> attributes(Topic topic, String owner, Map<String, ?> fields) {
-        Map<String, String> attributes = Described.texts(fields);
-        String deadLetterQueue = attributes.remove("deadLetterQueue");
-        if (deadLetterQueue != null) {
-            attributes.put(
-                    REDRIVE_POLICY,
-                    deadLetterQueue.isEmpty()
-                            ? ""
-                            : Json.write(Map.of("deadLetterTargetArn", arn(topic, owner, deadLetterQueue))));
-        }
-        return attributes;
-    }
-
-    private static String arn(Topic topic, String account, String queue) {
-        return QueueArn.of(new QueueKey(
-                        topic.key().provider(), account, topic.key().region(), queue))
-                .toString();
-    }
-
     private SubscriptionRules rules(Topic topic) {
         return new SubscriptionRules(TopicAttributes.of(topic), settings.oneRegion());
     }
 
     private void edit(Topic topic, Function<LockedTopic, Subscription> edit) {
-        translateErrors(() -> topics.edit(topic.key(), edit).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception));
-    }
-
-    private static <T> T translateErrors(Supplier<T> action) {
-        try {
-            return action.get();
-        } catch (AwsException refused) {
-            throw new InvalidRequestException(String.valueOf(refused.getMessage()));
-        }
-    }
+topics.edit(topic.key(), edit).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
+}
 }

@@ -1,0 +1,80 @@
+package dev.polyqueue.api.mns.provisioning;
+
+import dev.polyqueue.api.SubscriptionDescription;
+import dev.polyqueue.api.TopicActions;
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
+import dev.polyqueue.api.mns.subscription.SubscribeRequest;
+import dev.polyqueue.api.mns.subscription.SubscriptionDlqPolicy;
+import dev.polyqueue.api.mns.topic.MnsTopicService;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.api.mns.xml.XmlBinder;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.RequestDeclaration;
+import java.util.Map;
+import org.springframework.stereotype.Service;
+
+/** Describes and changes MNS topics and subscriptions for the console, with the readers of queue files. */
+@Service
+class MnsTopicActions implements TopicActions {
+
+    private final MnsSettings settings;
+    private final RequestReader requests;
+    private final MnsTopicService topics;
+    private final MnsSubscriptionService subscriptions;
+
+    MnsTopicActions(MnsSettings settings, RequestReader requests, MnsTopicService topics, MnsSubscriptionService subscriptions) {
+        this.settings = settings;
+        this.requests = requests;
+        this.topics = topics;
+        this.subscriptions = subscriptions;
+    }
+
+    @Override
+    public Api api() {
+        return Api.MNS;
+    }
+
+    @Override
+    public TopicKey createTopic(Account owner, Map<String, ?> body) {
+        DeclaredTopic topic = new RequestDeclaration(body).ownedBy(owner).withoutNested(DeclaredTopic.SUBSCRIPTIONS)
+                .read((value, problems) -> DeclaredTopic.read(value, settings, AccountMapping.AS_DECLARED, requests, problems));
+        topics.create(topic.key(), topic.attributes(), topic.definition().tags());
+        return topic.key();
+    }
+
+    @Override
+    public SubscriptionDescription describe(Subscription subscription) {
+        return new SubscriptionDescription(
+                subscription.name(),
+                subscription.endpoint().address(),
+                subscription.format(),
+                subscription.definition().tag(),
+                false,
+                null,
+                XmlBinder.texts(SubscribeRequest.of(subscription)));
+    }
+
+    @Override
+    public void subscribe(Topic topic, Map<String, ?> body) {
+        DeclaredSubscription subscription = new RequestDeclaration(body).read((value, problems) -> DeclaredSubscription.read(value, topic.key(), requests, problems));
+        subscriptions.subscribe(topic.key(), subscription.draft());
+    }
+
+    @Override
+    public void change(Topic topic, Subscription subscription, Map<String, ?> body) {
+        DeclaredSubscription.Changes changes = new RequestDeclaration(body).unchangeable(SectionReader.NAME, DeclaredSubscription.ENDPOINT, DeclaredSubscription.FORMAT)
+                .read((value, problems) -> DeclaredSubscription.readChanges(value, requests, problems));
+        SubscriptionDlqPolicy policy = changes.policy();
+        if (policy == null) {
+            subscriptions.setAttributes(topic.key(), subscription.name(), changes.attributes());
+        } else {
+            subscriptions.setAttributes(topic.key(), subscription.name(), changes.attributes(), policy.queue());
+        }
+    }
+}

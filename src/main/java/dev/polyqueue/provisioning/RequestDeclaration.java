@@ -1,0 +1,100 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The body of a console request that declares or changes one queue, consumer group, topic or subscription. It has the
+ * format of an entry in a queue file and is read by the same readers. As in a JSON merge patch, null removes an
+ * attribute: it is read as the empty text.
+ */
+public final class RequestDeclaration {
+
+    /** The same bound as for a queue file in a request. Suggestions for unknown keys take time in their length. */
+    private static final int MAX_CHARS = 1 << 20;
+
+    private static final Location BODY = Location.of("body");
+
+    private final Map<String, Object> fields = new LinkedHashMap<>();
+
+    /** @throws InvalidRequestException if the body is too large */
+    public RequestDeclaration(Map<String, ?> body) {
+        if (JsonMapper.shared().writeValueAsString(body).length() > MAX_CHARS) {
+            throw new InvalidRequestException("The body must not have more than " + MAX_CHARS + " characters");
+        }
+        body.forEach((key, value) -> fields.put(key, value == null ? "" : value));
+    }
+
+    /** Adds the keys {@code account} and {@code region}, which a request has in its query. */
+    public RequestDeclaration ownedBy(Account owner) {
+        refusing("belongs in the query, not in the body", "account", "region");
+        fields.put("account", owner.id());
+        fields.put("region", owner.region());
+        return this;
+    }
+
+    /** Refuses keys that only a new object can have. */
+    public RequestDeclaration unchangeable(String... keys) {
+        return refusing("cannot be changed", keys);
+    }
+
+    /** Refuses the key of nested objects, such as a topic's subscriptions. One request creates one object. */
+    public RequestDeclaration withoutNested(String key) {
+        return refusing("must be created by separate requests", key);
+    }
+
+    private RequestDeclaration refusing(String reason, String... keys) {
+        for (String key : keys) {
+            if (fields.containsKey(key)) {
+                throw new InvalidRequestException(key + " " + reason);
+            }
+        }
+        return this;
+    }
+
+    /**
+     * Reads the declaration.
+     *
+     * @param reader may return null only if it has added a problem
+     * @throws InvalidRequestException with all problems that the reader has found
+     */
+    public <T> T read(BiFunction<Value, Problems, @Nullable T> reader) {
+        Problems problems = new Problems();
+        T result = reader.apply(value(fields), problems);
+        if (problems.count() > 0) {
+            throw new InvalidRequestException(String.join(". ", problems.texts()));
+        }
+        return Objects.requireNonNull(result);
+    }
+
+    private static Value value(@Nullable Object json) {
+        if (json instanceof Map<?, ?> object) {
+            return new Value.Entries(BODY, object.entrySet().stream()
+                    .map(member -> new Value.Entry(BODY, String.valueOf(member.getKey()), value(member.getValue()))).toList());
+        }
+        if (json instanceof List<?> array) {
+            return new Value.Items(BODY, array.stream().map(RequestDeclaration::value).toList());
+        }
+        return new Value.Scalar(BODY, Objects.toString(json, ""), type(json));
+    }
+
+    private static Value.Type type(@Nullable Object scalar) {
+        if (scalar == null) {
+            return Value.Type.NOTHING;
+        }
+        if (scalar instanceof Number) {
+            return scalar instanceof Double ? Value.Type.DECIMAL : Value.Type.INTEGER;
+        }
+        return scalar instanceof Boolean ? Value.Type.FLAG : Value.Type.TEXT;
+    }
+}
