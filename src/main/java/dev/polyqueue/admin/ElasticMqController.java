@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Answers ElasticMQ's health check, and the statistics that its versions up to 1.6 have on port 9325. */
+/** Answers ElasticMQ's health check, and serves the statistics that ElasticMQ 1.6 and earlier have on port 9325. */
 @RestController
 class ElasticMqController {
 
@@ -53,7 +53,10 @@ class ElasticMqController {
         this.settings = settings;
     }
 
-    /** Older versions of LocalStack have their health check at the same path, so who calls their port gets their answer. */
+    /**
+     * Older versions of LocalStack have their health check at the same path, so requests to LocalStack's port get its
+     * response.
+     */
     @GetMapping("/health")
     ResponseEntity<String> health(HttpServletRequest request) {
         ResponseEntity<String> health = localStack.health(request);

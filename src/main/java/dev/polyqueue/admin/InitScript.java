@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A shell or Python script, which runs once. It writes to the server's standard output and error. */
+/** A shell or Python script that runs once. It writes to the server's standard output and error. */
 final class InitScript {
 
-    /** As LocalStack names them. {@code UNKNOWN} is a script that has not started. */
+    /** LocalStack's states. {@code UNKNOWN} means that the script has not started. */
     enum State {
         UNKNOWN,
         RUNNING,
@@ -39,7 +39,10 @@ final class InitScript {
         this.file = file;
     }
 
-    /** Returns the scripts of a stage in LocalStack's order: a directory's files by name, and then its subdirectories by name. */
+    /**
+     * Returns the scripts of a stage in LocalStack's order: a directory's files by name, and then its subdirectories by
+     * name.
+     */
     static List<InitScript> find(Path root, InitStage stage) {
         Path directory = root.resolve(stage.directoryName()).toAbsolutePath();
         return Files.isDirectory(directory)
@@ -64,7 +67,7 @@ final class InitScript {
             if (Files.isRegularFile(entry) && (name.endsWith(".sh") || name.endsWith(".py"))) {
                 files.add(entry);
             } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !name.startsWith("..")) {
-                below.addAll(files(entry)); // in "..<date>", Kubernetes has the files of a ConfigMap a second time
+                below.addAll(files(entry)); // Kubernetes duplicates a ConfigMap's files in "..<date>"
             }
         }
         files.addAll(below);
@@ -86,7 +89,7 @@ final class InitScript {
     /**
      * Runs the script to its end, unless it was cancelled. A failure is logged, and shows in {@link #state}.
      *
-     * @param defaults variables that it gets unless the server has them
+     * @param defaults environment variables to set unless the server's environment has them
      */
     void run(Map<String, String> defaults, Duration timeout) {
         try {
@@ -132,13 +135,13 @@ final class InitScript {
         if (name().endsWith(".py")) {
             return List.of("python3", file.toString());
         }
-        // Bash follows a line "#!", and runs a script without one itself
+        // Bash honors a shebang line, and interprets a script without one itself
         return Files.isExecutable(file)
                 ? List.of("bash", "-c", "\"$0\"", file.toString())
                 : List.of("bash", file.toString());
     }
 
-    /** Kills the script and what it has started, or keeps it from starting. Does nothing to one that has ended. */
+    /** Kills the script and its child processes, or prevents it from starting. Has no effect once it has ended. */
     synchronized void cancel() {
         cancelled = true;
         if (process != null && process.isAlive()) {

@@ -9,9 +9,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The settings {@code polyqueue.init-scripts.*}.
  *
- * @param directory a directory with scripts in LocalStack's layout. Those in {@code boot.d}, {@code start.d} and {@code ready.d} run
- *     before the server is ready, and those in {@code shutdown.d} before it stops. The container image sets it to
- *     {@code /etc/localstack/init}
+ * @param directory a directory with scripts in LocalStack's layout. Those in {@code boot.d}, {@code start.d} and
+ *     {@code ready.d} run before the server is ready, and those in {@code shutdown.d} before it stops. The container
+ *     image sets it to {@code /etc/localstack/init}
  * @param timeout how long one script may run before it is killed
  */
 @ConfigurationProperties("polyqueue.init-scripts")

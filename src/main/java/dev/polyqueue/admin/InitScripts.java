@@ -23,8 +23,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
- * Runs init scripts as LocalStack does: at every start, one after the other, and also after one has failed. The APIs answer
- * meanwhile, but Spring Boot reports readiness only when its runners have returned.
+ * Runs init scripts as LocalStack does: at every start, one after the other, and also after one has failed. The APIs
+ * are available meanwhile, but Spring Boot reports readiness only when its runners have returned.
  */
 @Component
 @EnableConfigurationProperties(InitScriptSettings.class)
@@ -81,7 +81,10 @@ class InitScripts implements ApplicationRunner, DisposableBean {
         }
     }
 
-    /** Prints the line that Testcontainers and many scripts wait for in LocalStack's output, unless all output must be JSON. */
+    /**
+     * Prints the line that Testcontainers and many scripts wait for in LocalStack's output, unless all output must be
+     * JSON.
+     */
     @EventListener
     void announce(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC
@@ -94,9 +97,9 @@ class InitScripts implements ApplicationRunner, DisposableBean {
     /** Called while the APIs still answer. */
     @EventListener
     void stop(ContextClosedEvent event) {
-        if (context.equals(event.getApplicationContext())) { // not that of a separate management port
+        if (context.equals(event.getApplicationContext())) { // ignores the context of a separate management port
             stopping = true;
-            for (int i = scripts.size() - 1; i >= 0; i--) { // backwards, or the end of one would start the next
+            for (int i = scripts.size() - 1; i >= 0; i--) { // backwards, or killing one script would start the next
                 if (scripts.get(i).stage() != InitStage.SHUTDOWN) {
                     scripts.get(i).cancel();
                 }

@@ -20,9 +20,9 @@ import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers LocalStack's health checks for SQS, SNS and STS, so that scripts that wait for LocalStack work unchanged. Many
- * scripts search the text instead of parsing the JSON, so there is a space after each colon, as in LocalStack's answers.
- * Until the server is ready the status is 503, for scripts that look only at the status.
+ * Answers LocalStack's health checks for SQS, SNS and STS, so that scripts that wait for LocalStack work unchanged.
+ * Many scripts search the text instead of parsing the JSON, so there is a space after each colon, as in LocalStack's
+ * answers. Until the server is ready the status is 503, for scripts that look only at the status.
  */
 @RestController
 @RequestMapping(path = "/_localstack", produces = MediaType.APPLICATION_JSON_VALUE)
@@ -36,7 +36,7 @@ class LocalStackController {
     private final String version;
 
     /**
-     * @param health looked up only for a check, because it needs the database
+     * @param health looked up lazily, because it needs the database
      * @param version the version of this server, reported in place of LocalStack's
      */
     LocalStackController(
@@ -49,8 +49,8 @@ class LocalStackController {
     }
 
     /**
-     * LocalStack calls a service {@code available} until its first request and then {@code running}. Scripts search for either, so the
-     * answer has both. Init scripts may wait for SQS, which already answers while they run.
+     * LocalStack calls a service {@code available} until its first request and then {@code running}. Scripts search for
+     * either, so the answer has both. Init scripts may wait for SQS, which already answers while they run.
      */
     @GetMapping("/health")
     ResponseEntity<String> health(HttpServletRequest request) {
@@ -106,7 +106,9 @@ class LocalStackController {
         return "{\"completed\": %s, \"scripts\": %s}".formatted(completed, list);
     }
 
-    /** Whether the server accepts requests and its database responds, as {@code /actuator/health/readiness} reports it. */
+    /**
+     * Whether the server accepts requests and its database responds, as {@code /actuator/health/readiness} reports it.
+     */
     private boolean isReady() {
         HealthDescriptor answer = health.getObject().healthForPath("readiness");
         return answer != null && Status.UP.equals(answer.getStatus());

@@ -18,9 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Finds what an application has put into a message, inside what SDKs, frameworks and topics wrap around it: Base64, JSON
- * in a string, notifications of SNS and MNS, CloudEvents, and Celery's envelope. No method fails on any body.
- * The console searches only bodies that {@code MessageSearchRepository} takes for encoded, so add new envelopes there too.
+ * Extracts an application's payload from the wrappers that SDKs, frameworks and topics put around it: Base64, JSON in a
+ * string, notifications of SNS and MNS, CloudEvents, and Celery's envelope. No method fails on any body. The console
+ * searches only bodies that {@code MessageSearchRepository} recognizes as encoded, so add new envelopes there too.
  */
 public final class MessageBodies {
 
@@ -34,7 +34,7 @@ public final class MessageBodies {
 
     private MessageBodies() {}
 
-    /** The body as UTF-8 text, followed by what is inside it, from the outside in. Has 1 to 8 elements. */
+    /** The body as UTF-8 text, followed by each decoded layer, outermost first. Has 1 to 8 elements. */
     public static List<String> layers(byte[] body) {
         List<String> layers = new ArrayList<>();
         String layer = new String(body, StandardCharsets.UTF_8);
@@ -45,7 +45,7 @@ public final class MessageBodies {
         return layers;
     }
 
-    /** The innermost of the {@link #layers}, to show to people; null if that is the body itself. */
+    /** The innermost of the {@link #layers}, for display; null if that is the body itself. */
     public static @Nullable String decoded(byte[] body) {
         List<String> layers = layers(body);
         boolean mayBeAWord = body.length == 4 && body[3] != '='; // many are valid Base64 by chance
@@ -53,9 +53,9 @@ public final class MessageBodies {
     }
 
     /**
-     * The different values at a path such as {@code customer.emails.0} in all {@link #layers} that have it, the innermost first.
-     * Strings are without quotes, everything else is JSON. A path continues into JSON in a string, and finds the
-     * keyword arguments of a Celery task by their names.
+     * The distinct values at a path such as {@code customer.emails.0} in all {@link #layers} that have it, the
+     * innermost first. Strings are without quotes, everything else is JSON. A path continues into JSON in a string, and
+     * finds the keyword arguments of a Celery task by their names.
      */
     public static List<String> fields(byte[] body, String path) {
         return valuesAt(body, path).stream().map(MessageBodies::text).distinct().toList();
@@ -104,7 +104,7 @@ public final class MessageBodies {
         return node;
     }
 
-    /** Positional arguments, keyword arguments, and what is to follow the task. */
+    /** Celery's body is an array of positional arguments, keyword arguments and callbacks. */
     private static boolean isCeleryCall(JsonNode node) {
         return node.size() == 3 && node.path(0).isArray() && node.path(2).has("callbacks");
     }

@@ -6,7 +6,7 @@ import dev.polyqueue.platform.settings.PolyqueueSettings;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Without the test tools, nobody could return the clocks to real time that tests moved before the server started. */
+/** Resets the account clocks at startup if the test tools are off, because nothing else could reset them then. */
 @Configuration(proxyBeanMethods = false)
 class RealTimeConfiguration {
 

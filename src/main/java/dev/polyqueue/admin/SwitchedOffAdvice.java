@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.servlet.NoHandlerFoundException;
 
-/** What is switched off has no handlers. This tells its callers how to switch it on. */
+/** Tells callers how to enable the console or the test tools, which have no handlers while they are off. */
 @RestControllerAdvice
 class SwitchedOffAdvice {
 

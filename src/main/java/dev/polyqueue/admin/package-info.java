@@ -1,6 +1,7 @@
 /**
- * HTTP endpoints about the server itself, in addition to Spring Boot's actuator: LocalStack's health checks and the start
- * page. {@code openapi/server.yaml} describes them.
+ * The server's own HTTP endpoints, besides Spring Boot's actuator. This package has the start page, the health checks
+ * and init scripts that are compatible with LocalStack and ElasticMQ (see {@code openapi/server.yaml}), and the error
+ * handling that it shares with its subpackages, the console and the test tools.
  */
 @NullMarked
 package dev.polyqueue.admin;

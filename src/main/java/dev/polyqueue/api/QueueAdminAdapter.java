@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the console and the test tools manage queues and send messages by the rules of one API. Each API that has queues
- * registers one as a bean.
+ * Describes the queues of one API to the console and the test tools, and checks messages by its rules. Each API that
+ * has queues registers one as a bean. A {@link QueueEditor} changes the queues.
  */
 public abstract class QueueAdminAdapter implements ActionCatalog {
 
@@ -104,7 +104,7 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
     /** Clears the state that the API keeps about an account's former queues. */
     public void forget(String account) {}
 
-    /** The names and filters of consumer groups. The description of an API that has consumer groups implements it. */
+    /** The names and filters of consumer groups. The adapter of an API that has consumer groups implements it. */
     public interface ConsumerGroupActions {
 
         /** The group name that its owner chose. */

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface AccountMapping {
 
-    /** Everything is created where the file says. */
+    /** Keeps the declared account. */
     AccountMapping AS_DECLARED = (declared, isDefault) -> declared;
 
     /**
-     * Returns the account, or null to leave the declaration out.
+     * Returns the account to use, or null to skip the declaration.
      *
      * @param declared the account in the file, or else the default account of the API
      * @param isDefault whether that is the default account of the API

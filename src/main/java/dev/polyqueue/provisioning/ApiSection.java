@@ -17,7 +17,8 @@ public interface ApiSection {
     String key();
 
     /**
-     * Reads the sections and checks everything that can be checked without the database. Mistakes are added to the problems.
+     * Reads the sections and checks everything that can be checked without the database. Mistakes are added to the
+     * problems.
      *
      * @param parts the section of each file that has one
      * @param environment the source of the API's settings
@@ -27,22 +28,22 @@ public interface ApiSection {
     /** The declarations for one API in all queue files. */
     interface Declarations {
 
-        /** Checks the declarations against what exists on the server, without changing anything. */
+        /** Checks the declarations against the existing objects, without changing anything. */
         void check(EngineServices engine, Problems problems);
 
         /**
-         * Creates what is missing and changes what differs from its declaration. Leaves everything else as it is and deletes
-         * nothing. Another node may do the same at the same time.
+         * Creates the missing objects and changes those that differ from their declarations. Never deletes anything.
+         * Another server may apply the same file concurrently.
          *
-         * @param problems receives mistakes that are only found now; at the start of the server, any of them prevents it
+         * @param problems receives mistakes that show only now. During startup, any of them stops the server
          */
-        void apply(EngineServices engine, Report report, Problems problems);
+        void apply(EngineServices engine, Reconciler reconciler, Problems problems);
     }
 
     /** An object that a file declares, such as a queue. */
     interface Declared extends Located {
 
-        /** The kind and name for people, such as {@code SQS queue orders}. */
+        /** The kind and name for the log, such as {@code SQS queue orders}. */
         String title();
 
         /** Equal for two declarations of the same object. Unlike the title, it tells accounts and regions apart. */
@@ -50,7 +51,7 @@ public interface ApiSection {
     }
 
     /**
-     * What APIs need to check and apply declarations.
+     * The services that are needed to check and apply declarations.
      *
      * @param beans provides an API's own services, which do not exist yet when the files are read
      */

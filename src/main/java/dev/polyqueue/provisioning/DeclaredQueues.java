@@ -23,14 +23,14 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
 /**
- * Reads and applies queue files while the server runs: those that it was started with, and those that tests send. Mistakes
- * are thrown as one {@link InvalidRequestException}, with a line for each.
+ * Reads and applies queue files while the server runs: its own files, and those that tests send. All mistakes are
+ * reported in one {@link InvalidRequestException}, one per line.
  */
 public final class DeclaredQueues {
 
     private static final Logger log = LoggerFactory.getLogger(DeclaredQueues.class);
 
-    /** What messages call a text that is no file. */
+    /** The file name that error messages use for a text from a request. */
     private static final String TEXT = "queues";
 
     private final List<ApiSection> apis;
@@ -38,7 +38,7 @@ public final class DeclaredQueues {
     private final Environment environment;
     private final BeanFactory beans;
 
-    /** The content of the queue files of the run that leases a kept server. */
+    /** The queue files of the test run that currently leases this server, if it is kept between runs. */
     private volatile List<Value> leaseFiles = List.of();
 
     /** @param files the content of the server's queue files */
@@ -49,7 +49,7 @@ public final class DeclaredQueues {
         this.beans = beans;
     }
 
-    /** What the server's queue files declare. */
+    /** Reads the declarations in the server's queue files. */
     public List<Declarations> ofServer(AccountMapping accounts) {
         Problems problems = new Problems();
         List<Value> all = Stream.concat(files.stream(), leaseFiles.stream()).toList();
@@ -86,7 +86,7 @@ public final class DeclaredQueues {
         leaseFiles = List.of();
     }
 
-    /** What a text in YAML or JSON declares. */
+    /** Reads the declarations in a YAML or JSON text. */
     public List<Declarations> of(String text, AccountMapping accounts) {
         Problems problems = new Problems();
         List<Declarations> declared = List.of();
@@ -100,7 +100,7 @@ public final class DeclaredQueues {
         return declared;
     }
 
-    /** Checks what can be checked without the database. Mistakes are added to the problems. */
+    /** Reads queue files and runs the checks that need no database. Mistakes are added to the problems. */
     List<Declarations> read(List<Value> contents, AccountMapping accounts, Problems problems) {
         List<String> keys = apis.stream().map(ApiSection::key).toList();
         List<Section> sections = contents.stream()
@@ -119,24 +119,28 @@ public final class DeclaredQueues {
         return declared;
     }
 
-    /** Checks declarations against what exists, and then creates what is missing and changes what differs. */
+    /**
+     * Checks declarations against the existing objects, then creates the missing ones and changes those that differ.
+     */
     public void apply(List<Declarations> declared) {
         EngineServices engine = engine();
         Problems problems = new Problems();
         declared.forEach(each -> each.check(engine, problems));
         throwIfAny(problems);
-        apply(declared, new Report(log::debug, log::warn));
+        apply(declared, new Reconciler(log::debug, log::warn));
     }
 
-    /** Creates what is missing, and leaves alone what exists. If something is declared twice, the later values win. */
+    /**
+     * Creates the missing objects without changing existing ones. If an object is declared twice, the later values win.
+     */
     public void createMissing(List<Declarations> declared) {
-        apply(declared, Report.creatingOnly(log::debug));
+        apply(declared, Reconciler.creatingOnly(log::debug));
     }
 
-    private void apply(List<Declarations> declared, Report report) {
+    private void apply(List<Declarations> declared, Reconciler reconciler) {
         EngineServices engine = engine();
         Problems problems = new Problems();
-        declared.forEach(each -> each.apply(engine, report, problems));
+        declared.forEach(each -> each.apply(engine, reconciler, problems));
         throwIfAny(problems);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * A file that declares queues.
+ * A queue file, as named in the setting {@code polyqueue.queues}.
  *
  * @param name the path as the user gave it
  * @param optional whether the file may be missing
@@ -38,7 +38,7 @@ public record QueueFile(String name, Path path, boolean optional) {
         } catch (InvalidPathException notAPath) {
             // rejected below
         }
-        throw QueueFileSettings.bad(
+        throw QueueFileSettings.invalid(
                 "must be the path of a file, or several separated by commas, but is \"" + setting + "\"");
     }
 
@@ -68,7 +68,7 @@ public record QueueFile(String name, Path path, boolean optional) {
         return !optional || Files.exists(path);
     }
 
-    /** Whether the file is a configuration of ElasticMQ, and not in YAML. */
+    /** Whether this is an ElasticMQ configuration file rather than YAML. */
     public boolean isElasticMq() {
         return name.endsWith(ELASTICMQ);
     }
@@ -77,8 +77,8 @@ public record QueueFile(String name, Path path, boolean optional) {
     public void checkExists() {
         if (!Files.isRegularFile(path)) {
             throw Files.exists(path)
-                    ? QueueFileSettings.bad("must contain files, but " + name + " is a directory")
-                    : QueueFileSettings.bad("contains " + name + ", but there is no such file"
+                    ? QueueFileSettings.invalid("must contain files, but " + name + " is a directory")
+                    : QueueFileSettings.invalid("contains " + name + ", but there is no such file"
                             + (path.isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath())
                             + ". If the file is optional, put optional: before its name");
         }
@@ -101,7 +101,7 @@ public record QueueFile(String name, Path path, boolean optional) {
             problems.add(Location.of(name), "the file is not in UTF-8");
             return null;
         } catch (IOException e) {
-            throw QueueFileSettings.bad("contains " + name + ", which cannot be read: "
+            throw QueueFileSettings.invalid("contains " + name + ", which cannot be read: "
                     + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()));
         }
     }

@@ -27,7 +27,7 @@ record QueueFileSettings(@DefaultValue List<String> queues) {
         return Binder.get(environment).bindOrCreate(PREFIX, QueueFileSettings.class);
     }
 
-    static InvalidSettingException bad(String reason) {
+    static InvalidSettingException invalid(String reason) {
         return new InvalidSettingException("polyqueue.queues " + reason);
     }
 }

@@ -16,8 +16,8 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Reads and checks the queue files before the database starts, so that mistakes are reported at once, and applies them before
- * the first request.
+ * Reads and checks the queue files before the database starts, so that mistakes are reported at once, and applies them
+ * before the first request.
  */
 public final class QueueFiles implements ApplicationContextInitializer<GenericApplicationContext> {
 
@@ -32,7 +32,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
 
     /**
      * @param apis the APIs that can have a section in the files
-     * @param converted the queues of ElasticMQ's configuration, by the name of their source
+     * @param converted the queues converted from ElasticMQ's configuration, by the name of their source
      */
     public QueueFiles(List<ApiSection> apis, Map<String, Value> converted) {
         this.apis = List.copyOf(apis);
@@ -65,15 +65,18 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         }
     }
 
-    /** @throws dev.polyqueue.platform.settings.InvalidSettingException if the declarations conflict with what exists on the server */
+    /**
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException if the declarations conflict with what exists on
+     *     the server
+     */
     static void apply(List<Declarations> declared, String files, EngineServices engine) {
         Problems problems = new Problems();
         declared.forEach(each -> each.check(engine, problems));
         problems.throwIfAny(SETTING, files);
 
-        Report report = new Report(log::info, log::warn);
-        declared.forEach(each -> each.apply(engine, report, problems));
+        Reconciler reconciler = new Reconciler(log::info, log::warn);
+        declared.forEach(each -> each.apply(engine, reconciler, problems));
         problems.throwIfAny(SETTING, files);
-        log.info("{}", report.summary(files));
+        log.info("{}", reconciler.summary(files));
     }
 }

@@ -1,8 +1,10 @@
 /**
- * Creates queues from files. The files are read and checked before anything starts, and applied before the first request.
+ * Creates the queues and topics that queue files declare. The files are read and checked before anything starts, and
+ * applied before the first request: see {@link dev.polyqueue.provisioning.QueueFiles}.
  *
- * <p>{@link dev.polyqueue.provisioning.QueueFiles} reads and applies the files. The APIs define what a file can declare; this
- * package knows only the format, YAML.
+ * <p>This package knows only the file format. Each API has a package {@code provisioning} with the readers of its
+ * section. The console passes its request bodies to the same readers, through
+ * {@link dev.polyqueue.provisioning.RequestDeclaration}.
  */
 @NullMarked
 package dev.polyqueue.provisioning;

@@ -62,7 +62,7 @@ class StartsTogetherIT {
 
     private static Problems apply(TestServer node, CyclicBarrier together, List<String> made) throws Exception {
         Problems problems = new Problems();
-        Report report = new Report(made::add, made::add);
+        Reconciler report = new Reconciler(made::add, made::add);
         EngineServices parts = new EngineServices(
                 node.bean(QueueService.class), node.bean(TopicService.class), node.bean(Clocks.class), node.beans());
         parts.topics().list(new TopicListing(Provider.ALIBABA, "", "", "", null, 1)); // initializes JPA first

@@ -8,7 +8,7 @@ import java.util.Objects;
  * The account and region in which a declared queue or topic is created.
  *
  * @param declaredAccount the account in the file, or else the default one
- * @param wanted false if its account is left out, and it is only to be checked
+ * @param wanted false if the account is skipped, so that the declaration is only checked
  */
 public record Placement(String declaredAccount, String account, String region, boolean wanted) {
 

@@ -22,8 +22,8 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declared;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Reconciler;
+import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,14 +37,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attributes the attributes that the 2015 API can set
  * @param type null if it is not declared, like the policy and the tags
- * @param byKey for each declared key, how it changes a queue
+ * @param changesByKey for each declared key, how it changes a queue
  */
 record DeclaredQueue(
         Location location,
         Location policyLocation,
         QueueKey key,
         QueueAttributes attributes, @Nullable QueueType type, @Nullable DlqPolicy policy, @Nullable Map<String, String> tags,
-        Map<String, UnaryOperator<QueueDefinition>> byKey)
+        Map<String, UnaryOperator<QueueDefinition>> changesByKey)
         implements Declared {
 
     private static final String TAGS = "tags";
@@ -83,21 +83,21 @@ record DeclaredQueue(
         Section section = reader.section();
         Problems problems = reader.problems();
         int before = problems.count();
-        Map<String, UnaryOperator<QueueDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
+        Map<String, UnaryOperator<QueueDefinition>> changesByKey = reader.readEach(Map.of(), only -> only::applyTo);
         DlqPolicy policy = policy(section, problems);
         if (policy != null) {
-            byKey.put(DlqPolicy.NAME, policy::applyTo);
+            changesByKey.put(DlqPolicy.NAME, policy::applyTo);
         }
         Map<String, String> tags = section.texts(TAGS);
         if (tags != null) {
             problems.check(section.location(TAGS), MnsException.class, () -> Tags.check(tags));
-            byKey.put(TAGS, queue -> queue.withTags(tags));
+            changesByKey.put(TAGS, queue -> queue.withTags(tags));
         }
         String typeText = section.text(QueueType.NAME);
         QueueType type = typeText == null
                 ? null
                 : problems.check(section.location(QueueType.NAME), MnsException.class, () -> QueueType.parse(typeText));
-        return problems.count() > before ? null : new DeclaredQueue(section.location(), section.location(DlqPolicy.NAME), key, reader.read(), type, policy, tags, byKey);
+        return problems.count() > before ? null : new DeclaredQueue(section.location(), section.location(DlqPolicy.NAME), key, reader.read(), type, policy, tags, changesByKey);
     }
 
     private static @Nullable DlqPolicy policy(Section queue, Problems problems) {
@@ -127,19 +127,19 @@ record DeclaredQueue(
     }
 
     QueueDefinition applyTo(QueueDefinition before) {
-        return SectionReader.applyAll(byKey, before);
+        return SectionReader.applyAll(changesByKey, before);
     }
 
-    void apply(QueueService queues, Report report) {
+    void apply(QueueService queues, Reconciler reconciler) {
         QueueType newType = Objects.requireNonNullElse(type, QueueType.NORMAL);
-        Queue queue = report.provision(
+        Queue queue = reconciler.reconcile(
                 this,
                 () -> queues.find(key),
                 () -> queues.create(new QueueDraft(key, newType.kind(), definition())),
-                present -> Change.of(present.definition(), byKey, () -> queues.change(key, this::applyTo)),
+                present -> Change.of(present.definition(), changesByKey, () -> queues.change(key, this::applyTo)),
                 MnsErrors::unavailable);
         if (type != null && type != QueueType.of(queue)) {
-            report.differs(
+            reconciler.warnUnchangeable(
                     location,
                     this,
                     "QueueType is " + QueueType.of(queue).text() + " and cannot be changed to " + type.text()

@@ -20,8 +20,8 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.ApiSection.Declared;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Reconciler;
+import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +32,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription that a file declares.
+ * A subscription that a queue file or a console request declares.
  *
- * @param formatLocation position of the format; that of the subscription if the file omits the format
+ * @param formatLocation the location of the format, or of the subscription if it has none
  * @param draft the subscription, with defaults for omitted keys
- * @param byKey for each key in the file, how it changes a subscription
+ * @param changesByKey for each key in the file, how it changes a subscription
  */
 record DeclaredSubscription(
         Location location,
@@ -45,7 +45,7 @@ record DeclaredSubscription(
         Location policyLocation,
         TopicKey topic,
         Subscription.Draft draft,
-        Map<String, UnaryOperator<Subscription.Definition>> byKey)
+        Map<String, UnaryOperator<Subscription.Definition>> changesByKey)
         implements Declared {
 
     static final String ENDPOINT = "Endpoint";
@@ -56,7 +56,7 @@ record DeclaredSubscription(
                     List.of(SectionReader.NAME), XmlBinder.elementNames(SubscribeRequest.class), List.of(POLICY))
             .flatMap(List::stream)
             .toList();
-    /** Lets the other keys be checked one at a time. */
+    /** A placeholder for the required endpoint, so that the other keys can be checked one at a time. */
     private static final Map<String, String> ANY_ENDPOINT = Map.of(ENDPOINT, "mail:directmail:x");
 
     /** Reads the subscriptions of a topic. Invalid ones are added to the problems and left out. */
@@ -80,13 +80,13 @@ record DeclaredSubscription(
         SectionReader<SubscribeRequest> reader =
                 new SectionReader<>(section, SubscribeRequest.class, requests, problems);
         int before = problems.count();
-        Map<String, UnaryOperator<Subscription.Definition>> byKey = reader.readEach(ANY_ENDPOINT, only -> {
+        Map<String, UnaryOperator<Subscription.Definition>> changesByKey = reader.readEach(ANY_ENDPOINT, only -> {
             only.toDraft("any"); // checks the endpoint
             return only.attributes()::applyTo;
         });
         SubscriptionDlqPolicy policy = readPolicy(section, problems);
         if (policy != null) {
-            byKey.put(POLICY, policy::applyTo);
+            changesByKey.put(POLICY, policy::applyTo);
         }
         String name = reader.name(Names::checkSubscription);
         section.requiredText(ENDPOINT);
@@ -99,7 +99,7 @@ record DeclaredSubscription(
                         section.location(POLICY),
                         topic,
                         reader.read().toDraft(name).withDeadLetterQueue(policy == null ? null : policy.queue()),
-                        byKey);
+                        changesByKey);
     }
 
     /**
@@ -154,27 +154,30 @@ record DeclaredSubscription(
         return "MNS subscription " + draft.name() + " to " + topic.name();
     }
 
-    /** Creates the subscription or changes it to match. Warns if the endpoint or format differs, which cannot be changed. */
-    void apply(TopicService topics, Report report) {
-        Subscription present = report.provision(
+    /**
+     * Creates the subscription or changes it to match. Warns if the endpoint or format differs, which cannot be
+     * changed.
+     */
+    void apply(TopicService topics, Reconciler reconciler) {
+        Subscription present = reconciler.reconcile(
                 this,
                 () -> in(topics.find(topic).orElseThrow(MnsErrors::noTopic)),
                 () -> topics.subscribe(topic, draft).flatMap(this::in),
                 existing -> Change.of(
                         existing.definition(),
-                        byKey,
+                        changesByKey,
                         () -> topics.changeSubscription(
-                                        topic, draft.name(), before -> SectionReader.applyAll(byKey, before))
+                                        topic, draft.name(), before -> SectionReader.applyAll(changesByKey, before))
                                 .flatMap(this::in)),
                 MnsErrors::unavailable);
         if (!isSame(present.endpoint(), draft.endpoint())) {
             String change = present.endpoint().address() + " and cannot be changed to "
                     + draft.endpoint().address();
-            report.differs(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
+            reconciler.warnUnchangeable(endpointLocation, this, "Endpoint is " + change + CREATE_AGAIN);
         }
-        if (byKey.containsKey(FORMAT) && !present.format().equals(draft.format())) {
+        if (changesByKey.containsKey(FORMAT) && !present.format().equals(draft.format())) {
             String change = present.format() + " and cannot be changed to " + draft.format();
-            report.differs(formatLocation, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
+            reconciler.warnUnchangeable(formatLocation, this, "NotifyContentFormat is " + change + CREATE_AGAIN);
         }
     }
 

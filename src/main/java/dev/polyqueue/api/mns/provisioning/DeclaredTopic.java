@@ -18,8 +18,8 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declared;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Reconciler;
+import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A topic that a queue file or a console request declares.
  *
- * @param byKey for each declared key, how it changes a topic
+ * @param changesByKey for each declared key, how it changes a topic
  */
 record DeclaredTopic(
         Location location,
         TopicKey key,
         TopicAttributes attributes,
-        Map<String, UnaryOperator<TopicDefinition>> byKey,
+        Map<String, UnaryOperator<TopicDefinition>> changesByKey,
         List<DeclaredSubscription> subscriptions)
         implements Declared {
 
@@ -55,11 +55,11 @@ record DeclaredTopic(
         SectionReader<TopicAttributes> reader =
                 new SectionReader<>(section, TopicAttributes.class, requests, problems);
         int before = problems.count();
-        Map<String, UnaryOperator<TopicDefinition>> byKey = reader.readEach(Map.of(), only -> only::applyTo);
+        Map<String, UnaryOperator<TopicDefinition>> changesByKey = reader.readEach(Map.of(), only -> only::applyTo);
         Map<String, String> tags = section.texts(TAGS);
         if (tags != null) {
             problems.check(section.location(TAGS), MnsException.class, () -> Tags.check(tags));
-            byKey.put(TAGS, definition -> definition.withTags(tags));
+            changesByKey.put(TAGS, definition -> definition.withTags(tags));
         }
         List<Value> subscriptions = section.items(SUBSCRIPTIONS);
         String name = reader.name(Names::checkTopic);
@@ -72,7 +72,7 @@ record DeclaredTopic(
         List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
         return problems.count() > before || name == null || account == null
                 ? null
-                : new DeclaredTopic(section.location(), key, reader.read(), byKey, declared);
+                : new DeclaredTopic(section.location(), key, reader.read(), changesByKey, declared);
     }
 
     @Override
@@ -82,19 +82,19 @@ record DeclaredTopic(
 
     /** The definition of a new topic. */
     TopicDefinition definition() {
-return SectionReader.applyAll(byKey, attributes.definition());
+return SectionReader.applyAll(changesByKey, attributes.definition());
 }
 
-    void apply(TopicService topics, Report report) {
-        report.provision(
+    void apply(TopicService topics, Reconciler reconciler) {
+        reconciler.reconcile(
                 this,
                 () -> topics.find(key),
                 () -> topics.create(key, definition()),
                 present -> Change.of(
                         present.definition(),
-                        byKey,
-                        () -> topics.change(key, before -> SectionReader.applyAll(byKey, before))),
+                        changesByKey,
+                        () -> topics.change(key, before -> SectionReader.applyAll(changesByKey, before))),
                 MnsErrors::unavailable);
-        subscriptions.forEach(subscription -> subscription.apply(topics, report));
+        subscriptions.forEach(subscription -> subscription.apply(topics, reconciler));
     }
 }

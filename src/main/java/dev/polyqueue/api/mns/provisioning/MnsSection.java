@@ -17,7 +17,7 @@ import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
-import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.Reconciler;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
-/** The section {@code mns} of a file: queues, and topics with their subscriptions, in the terms of the API. */
+/** Reads the section {@code mns}: queues, and topics with their subscriptions, named as in the API. */
 public final class MnsSection implements ApiSection {
 
     private static final String KEY = "mns";
@@ -141,12 +141,12 @@ public final class MnsSection implements ApiSection {
         }
 
         @Override
-        public void apply(EngineServices engine, Report report, Problems problems) {
+        public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             for (DeclaredQueue queue : queues.values()) {
-                problems.check(queue.location(), MnsException.class, () -> queue.apply(engine.queues(), report));
+                problems.check(queue.location(), MnsException.class, () -> queue.apply(engine.queues(), reconciler));
             }
             for (DeclaredTopic topic : topics.values()) {
-                problems.check(topic.location(), MnsException.class, () -> topic.apply(engine.topics(), report));
+                problems.check(topic.location(), MnsException.class, () -> topic.apply(engine.topics(), reconciler));
             }
         }
     }

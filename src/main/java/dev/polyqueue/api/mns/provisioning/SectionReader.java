@@ -15,10 +15,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a section of a file as if it were the document of a request. Each key is also read separately, so that errors
- * are reported at its position.
+ * Reads a section of a file as if it were the XML body of an API request. Each key is also read separately, so that a
+ * mistake is reported at its location.
  *
- * @param type the request; keys that it has no component for are ignored
+ * @param type the request record; keys without a matching component are ignored
  */
 record SectionReader<R>(Section section, Class<R> type, RequestReader requests, Problems problems) {
 
@@ -40,16 +40,16 @@ record SectionReader<R>(Section section, Class<R> type, RequestReader requests, 
                 XmlBinder.elementNames(type), MnsException.class, key -> change.apply(read(List.of(key), required)));
     }
 
-    /** Changes a definition by all the keys that {@link #readEach} has found. */
-    static <D> D applyAll(Map<String, UnaryOperator<D>> byKey, D definition) {
+    /** Applies all changes from {@link #readEach} to a definition. */
+    static <D> D applyAll(Map<String, UnaryOperator<D>> changesByKey, D definition) {
         D changed = definition;
-        for (UnaryOperator<D> change : byKey.values()) {
+        for (UnaryOperator<D> change : changesByKey.values()) {
             changed = change.apply(changed);
         }
         return changed;
     }
 
-    /** All keys in one request. */
+    /** Reads all keys as one request. */
     R read() {
         return read(XmlBinder.elementNames(type), Map.of());
     }
@@ -78,14 +78,14 @@ record SectionReader<R>(Section section, Class<R> type, RequestReader requests, 
                 : problems.check(section.location(NAME), MnsException.class, () -> check.apply(given));
     }
 
-    /** The account that the declared one is mapped to, which by default is that of the settings; null if it is left out. */
+    /** Maps the declared account, or else the default account. Returns null if the account is skipped. */
     @Nullable
     String account(MnsSettings settings, AccountMapping accounts) {
         String declared = section.text(ACCOUNT, settings.account(), MnsSettings::isAccount, "be 1 to 20 digits");
         return accounts.accountFor(declared, declared.equals(settings.account()));
     }
 
-    /** The region; by default that of the settings. */
+    /** The declared region, or else the default region. */
     String region(MnsSettings settings) {
         return section.text(
                 REGION, settings.region(), MnsSettings::isRegion, "consist of lower-case letters, digits and hyphens");

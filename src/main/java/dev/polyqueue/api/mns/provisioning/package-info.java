@@ -1,4 +1,7 @@
-/** Creates and updates the MNS queues, topics and subscriptions declared in files, by the same rules as the API. */
+/**
+ * Reads and applies the MNS queues, topics and subscriptions that queue files and console requests declare, by the
+ * rules of the API.
+ */
 @NullMarked
 package dev.polyqueue.api.mns.provisioning;
 

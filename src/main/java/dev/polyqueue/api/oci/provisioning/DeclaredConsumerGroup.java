@@ -9,17 +9,18 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * A consumer group that a file declares. Its display name identifies it within its queue, ignoring case.
+ * A consumer group that a queue file or a console request declares. Its display name identifies it within its queue,
+ * ignoring case.
  *
  * @param queue display name of the queue
  * @param details without the OCID of the queue, which is not known yet
- * @param byKey for each key in the file, how it changes a consumer group
+ * @param changesByKey for each key in the file, how it changes a consumer group
  */
 record DeclaredConsumerGroup(
         Location location,
         String queue,
         CreateConsumerGroupDetails details,
-        Map<String, UnaryOperator<ConsumerGroupDefinition>> byKey)
+        Map<String, UnaryOperator<ConsumerGroupDefinition>> changesByKey)
         implements Declared {
 
     String displayName() {

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * A queue that a file declares. Its display name identifies it within its compartment.
+ * A queue that a queue file or a console request declares. Its display name identifies it within its compartment.
  *
- * @param retentionLocation position of the retention in the file
+ * @param retentionLocation the location of {@code retentionInSeconds}
  * @param ocid the OCID that the queue gets if it is created
- * @param byKey for each key in the file, how it changes a queue
+ * @param changesByKey for each key in the file, how it changes a queue
  */
 record DeclaredQueue(
         Location location,
         Location retentionLocation,
         Ocid ocid,
         CreateQueueDetails details,
-        Map<String, UnaryOperator<QueueDefinition>> byKey,
+        Map<String, UnaryOperator<QueueDefinition>> changesByKey,
         List<DeclaredConsumerGroup> consumerGroups)
         implements Declared {
 

@@ -18,8 +18,8 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.transaction.Transactions;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Reconciler;
+import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,23 +60,23 @@ class OciProvisioner {
     }
 
     /**
-     * Each object has a transaction of its own, so that the report says only what has been committed.
+     * Uses one transaction per object, so that the log reports only committed changes.
      *
      * @throws OciException if the queue or one of its consumer groups cannot be created or changed
      */
-    void apply(String account, DeclaredQueue declared, Report report) {
-        OciQueue queue = report.provision(
+    void apply(String account, DeclaredQueue declared, Reconciler reconciler) {
+        OciQueue queue = reconciler.reconcile(
                 declared,
                 () -> find(account, declared),
                 () -> transactions.call(() -> create(account, declared)),
                 existing -> change(declared, existing),
                 OciErrors::unavailable);
-        reportUnchangeable(declared, queue, report);
+        warnOfUnchangeable(declared, queue, reconciler);
         for (DeclaredConsumerGroup consumerGroup : declared.consumerGroups()) {
-            report.provision(
+            reconciler.reconcile(
                     consumerGroup,
                     () -> queues.find(queue.key())
-                            .flatMap(queues::findAgain) // another node may have just created it
+                            .flatMap(queues::findAgain) // another server may have just created it
                             .flatMap(current -> named(consumerGroup, directory.consumerGroups(new OciQueue(current)))),
                     () -> transactions.call(() -> create(consumerGroup, queue)),
                     existing -> change(consumerGroup, existing),
@@ -111,7 +111,7 @@ class OciProvisioner {
 
     private Change<OciQueue> change(DeclaredQueue declared, OciQueue existing) {
         checkNotDeleting(existing);
-        return Change.of(existing.definition(), declared.byKey(), () -> {
+        return Change.of(existing.definition(), declared.changesByKey(), () -> {
             Work work = accept(existing.account(), OperationType.UPDATE_QUEUE);
             UpdateQueueDetails details = declared.details().asUpdate();
             return Optional.of(
@@ -119,18 +119,18 @@ class OciProvisioner {
         });
     }
 
-    private static void reportUnchangeable(DeclaredQueue declared, OciQueue existing, Report report) {
+    private static void warnOfUnchangeable(DeclaredQueue declared, OciQueue existing, Reconciler reconciler) {
         Integer retention = declared.details().retentionInSeconds();
         long actual = existing.settings().retention().toSeconds();
         if (retention != null && retention != actual) {
-            report.differs(
+            reconciler.warnUnchangeable(
                     declared.retentionLocation(),
                     declared,
                     "retentionInSeconds is " + actual + " and cannot be changed to " + retention
                             + "; delete the queue and restart the server to create it again");
         }
         if (!existing.compartment().equals(declared.details().compartmentId())) {
-            report.differs(
+            reconciler.warnUnchangeable(
                     declared.location(),
                     declared,
                     "the queue was moved to the compartment " + existing.compartment() + " and stays there");
@@ -176,7 +176,7 @@ class OciProvisioner {
             throw OciErrors.conflict("The name " + existing.displayName()
                     + " is used by the primary consumer group; choose another name");
         }
-        return Change.of(existing.definition(), declared.byKey(), () -> {
+        return Change.of(existing.definition(), declared.changesByKey(), () -> {
             resources.change(
                     existing,
                     accept(existing.queue().account(), OperationType.UPDATE_CONSUMER_GROUP),

@@ -12,7 +12,9 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
-import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.Reconciler;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
@@ -23,7 +25,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
-/** The section {@code oci} of a file: queues with their consumer groups, in the terms of the API. */
+/** Reads the section {@code oci}: queues with their consumer groups, named as in the API. */
 public final class OciSection implements ApiSection {
 
     private static final String KEY = "oci";
@@ -85,10 +87,10 @@ public final class OciSection implements ApiSection {
         }
 
         @Override
-        public void apply(EngineServices engine, Report report, Problems problems) {
+        public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             OciProvisioner provisioner = engine.beans().getBean(OciProvisioner.class);
             queues.forEach(queue -> problems.check(
-                    queue.location(), OciException.class, () -> provisioner.apply(account, queue, report)));
+                    queue.location(), OciException.class, () -> provisioner.apply(account, queue, reconciler)));
         }
     }
 }

@@ -60,11 +60,11 @@ final class QueueReader {
             section.requiredText(ResourceAttributes.COMPARTMENT);
         }
         checkCapabilityKeys(section);
-        Map<String, UnaryOperator<QueueDefinition>> byKey = readEach(
+        Map<String, UnaryOperator<QueueDefinition>> changesByKey = readEach(
                 section,
                 ATTRIBUTES,
                 field -> reader.readPart(field, CreateQueueDetails.class).asUpdate()::applyTo);
-        byKey.keySet().removeAll(List.of(ResourceAttributes.COMPARTMENT, RETENTION));
+        changesByKey.keySet().removeAll(List.of(ResourceAttributes.COMPARTMENT, RETENTION));
         if (name == null || problems.count() > before) {
             consumerGroups(section, null);
             return null;
@@ -79,7 +79,7 @@ final class QueueReader {
                 section.location(RETENTION),
                 Ocid.deriveQueue(region, queue.compartmentId(), name),
                 queue,
-                byKey,
+                changesByKey,
                 consumerGroups(section, Capabilities.of(queue.capabilities())));
     }
 
@@ -128,7 +128,7 @@ final class QueueReader {
         Section section = new Section(value, "an OCI consumer group", CONSUMER_GROUP_KEYS, problems);
         String name = section.requiredText(ResourceAttributes.DISPLAY_NAME);
         int before = problems.count();
-        Map<String, UnaryOperator<ConsumerGroupDefinition>> byKey = readEach(
+        Map<String, UnaryOperator<ConsumerGroupDefinition>> changesByKey = readEach(
                 section,
                 CONSUMER_GROUP_KEYS,
                 field ->
@@ -138,7 +138,7 @@ final class QueueReader {
         }
         CreateConsumerGroupDetails details =
                 OciJson.convert(fields(section, CONSUMER_GROUP_KEYS), CreateConsumerGroupDetails.class);
-        return new DeclaredConsumerGroup(section.location(), queue, details, byKey);
+        return new DeclaredConsumerGroup(section.location(), queue, details, changesByKey);
     }
 
     /** @param primaryName display name of the primary consumer group, which no other can have */

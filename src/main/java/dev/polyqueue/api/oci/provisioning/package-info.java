@@ -1,4 +1,7 @@
-/** Creates and updates the OCI queues and consumer groups declared in files, by the same rules as the API. */
+/**
+ * Reads and applies the OCI queues and consumer groups that queue files and console requests declare, by the rules of
+ * the API.
+ */
 @NullMarked
 package dev.polyqueue.api.oci.provisioning;
 

@@ -15,7 +15,10 @@ import org.springframework.util.StringUtils;
 /** Reads the attributes of a topic or a subscription. Mistakes are added to the problems. */
 record AttributeReader(Section section, Placement placement, Problems problems) {
 
-    /** The value as the API takes it; null if it is absent or has the wrong form. A policy can be a mapping in the file. */
+    /**
+     * Returns the value in the API's format; null if it is absent or has the wrong form. A policy can be a mapping in
+     * the file.
+     */
     @Nullable
     String text(String name) {
         String text = name.endsWith("Policy") && section.value(name) instanceof Value.Entries mapping
@@ -25,7 +28,7 @@ record AttributeReader(Section section, Placement placement, Problems problems) 
         return text != null && hasArns ? placement.moveArns(text) : text;
     }
 
-    /** Runs a check of the API. If that refuses, adds its reason as a problem at a key, and returns null. */
+    /** Runs a check of the API. If it fails, adds the reason as a problem at the key, and returns null. */
     <T> @Nullable T check(String key, Supplier<T> check) {
         try {
             return check.get();

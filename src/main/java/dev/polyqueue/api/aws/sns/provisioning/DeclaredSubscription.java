@@ -16,16 +16,16 @@ import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Reconciler;
+import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * A subscription that a file declares. Its protocol and endpoint identify it. It is created confirmed, since the server
- * cannot yet answer a confirmation when it applies its files.
+ * A subscription that a queue file or a console request declares. Its protocol and endpoint identify it. It is created
+ * as confirmed, because the server applies its files before it can answer a confirmation request.
  *
  * @param oneRegion as in {@link SubscriptionRules}
  */
@@ -67,8 +67,8 @@ record DeclaredSubscription(
         findConfirmed(present).ifPresentOrElse(existing -> applyTo(existing, changed), () -> draft(changed));
     }
 
-    void apply(TopicService topics, Report report) {
-        report.provision(
+    void apply(TopicService topics, Reconciler reconciler) {
+        reconciler.reconcile(
                 this,
                 () -> topics.find(topic)
                         .filter(present -> findConfirmed(present).isPresent()),
@@ -79,7 +79,7 @@ record DeclaredSubscription(
                 AwsError.SERVICE_UNAVAILABLE::exception);
     }
 
-    /** Replaces one that is pending or has ended. Empty if another server has just created it. */
+    /** Replaces a pending or ended subscription. Returns empty if another server has just created it. */
     private Optional<Topic> create(LockedTopic locked) {
         Topic present = locked.topic();
         if (findConfirmed(present).isPresent()) {
@@ -90,7 +90,7 @@ record DeclaredSubscription(
         return Optional.of(locked.topic());
     }
 
-    /** Empty if it is gone. */
+    /** Returns empty if the subscription has been deleted. */
     private Optional<Topic> change(LockedTopic locked) {
         Topic present = locked.topic();
         return findConfirmed(present).map(existing -> {
@@ -99,7 +99,7 @@ record DeclaredSubscription(
         });
     }
 
-    /** The attributes that change. */
+    /** The names of the attributes whose values differ. */
     private List<String> differences(Topic present) {
         Subscription existing = findConfirmed(present).orElseThrow();
         Subscription.Definition changed = applyTo(existing, present.definition());

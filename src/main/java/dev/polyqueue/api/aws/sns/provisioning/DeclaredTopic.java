@@ -14,14 +14,14 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.Reconciler;
+import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /**
- * A topic that a file declares. It is valid as a new topic.
+ * A topic that a queue file or a console request declares. It has passed the checks for a new topic.
  *
  * @param attributes without {@code FifoTopic}, which the name implies
  * @param tags the tags that the topic must have; it may have others
@@ -66,10 +66,10 @@ return applyTo(initial(key.name()), now);
                 }));
     }
 
-    void apply(EngineServices engine, Report report) {
+    void apply(EngineServices engine, Reconciler reconciler) {
         TopicService topics = engine.topics();
         long now = engine.clocks().now(key.account());
-        report.provision(
+        reconciler.reconcile(
                 this,
                 () -> topics.find(key),
                 () -> topics.create(key, definition(now)),
@@ -77,7 +77,7 @@ return applyTo(initial(key.name()), now);
                         differences(present.definition(), now),
                         () -> topics.edit(key, locked -> locked.define(applyTo(locked.topic(), now)))),
                 AwsError.SERVICE_UNAVAILABLE::exception);
-        subscriptions.forEach(subscription -> subscription.apply(topics, report));
+        subscriptions.forEach(subscription -> subscription.apply(topics, reconciler));
     }
 
     /** @throws AwsException if the subscriptions of the topic do not allow the change */
@@ -93,7 +93,7 @@ return applyTo(initial(key.name()), now);
         return TopicTags.added(TopicDefinitions.change(definition, attributes, now), tags);
     }
 
-    /** The keys in the file that change something. */
+    /** The declared keys whose values differ from the topic's. */
     private List<String> differences(TopicDefinition present, long now) {
         TopicDefinition changed = applyTo(present, now);
         List<String> keys = new ArrayList<>(attributes.keySet());

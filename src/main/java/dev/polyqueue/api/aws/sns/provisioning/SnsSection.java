@@ -8,7 +8,9 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
-import dev.polyqueue.provisioning.Report;
+import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.Reconciler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +18,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Reads the section {@code sns}: topics with attributes, tags and subscriptions, named as in the API. Accounts and regions
- * default to those in {@code polyqueue.aws.*}.
+ * Reads the section {@code sns}: topics with attributes, tags and subscriptions, named as in the API. Accounts and
+ * regions default to those in {@code polyqueue.aws.*}.
  */
 public final class SnsSection implements ApiSection {
 
@@ -53,9 +55,9 @@ public final class SnsSection implements ApiSection {
         }
 
         @Override
-        public void apply(EngineServices engine, Report report, Problems problems) {
+        public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             for (DeclaredTopic topic : topics) {
-                problems.check(topic.location(), AwsException.class, () -> topic.apply(engine, report));
+                problems.check(topic.location(), AwsException.class, () -> topic.apply(engine, reconciler));
             }
         }
     }

@@ -72,7 +72,7 @@ return topics.create(topic.key(), topic.definition(clocks.now(owner.id())))
 .orElseThrow(() -> new InvalidRequestException("The topic " + topic.key().name() + " already exists")).key();
 }
 
-    /** Sorts by endpoint, because subscription names are random. */
+    /** Sorts by endpoint, because the names are random. */
     @Override
     public List<Subscription> subscriptions(Topic topic) {
         long now = clocks.now(topic.account());

@@ -39,7 +39,7 @@ final class SubscriptionReader {
     /** Names the dead-letter queue: an alternative to {@code RedrivePolicy} that needs no ARN. */
     private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
 
-    /** Each after those that decide whether it is valid. */
+    /** Ordered so that each attribute follows those on which its validity depends. */
     private static final List<String> ATTRIBUTES =
             List.of(RAW, FILTER_POLICY_SCOPE, FILTER_POLICY, DELIVERY_POLICY, REDRIVE_POLICY);
 
@@ -103,7 +103,7 @@ final class SubscriptionReader {
         return read(protocol.toLowerCase(Locale.ROOT), placement.moveArns(endpoint), key);
     }
 
-    /** @param endpointKey where a refusal of protocol or endpoint is reported */
+    /** @param endpointKey the key at which an invalid protocol or endpoint is reported */
     private @Nullable DeclaredSubscription read(String protocol, String endpoint, String endpointKey) {
         Map<String, String> attributes = new LinkedHashMap<>();
         String role = section.text(ROLE_ARN);

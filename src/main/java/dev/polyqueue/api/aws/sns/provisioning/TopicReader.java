@@ -74,7 +74,7 @@ final class TopicReader {
         this.oneRegion = settings.oneRegion();
     }
 
-    /** Returns null if the declaration has no valid name, or its account is left out. */
+    /** Returns null if the declaration has no valid name, or if its account is skipped. */
     static @Nullable DeclaredTopic read(Value value, AwsSettings settings, AccountMapping accounts, Problems problems) {
         return new TopicReader(value, settings, accounts, problems).read();
     }
@@ -84,9 +84,9 @@ final class TopicReader {
         boolean fifo =
                 Boolean.parseBoolean(section.text(TopicAttributes.FIFO_TOPIC, "false", BOOLEAN, "be true or false"));
         String name = given != null && isValidName(given, fifo) ? given : null;
-        String standIn = fifo ? "any" + QueueNames.FIFO_SUFFIX : "any"; // to report other mistakes too
+        String placeholder = fifo ? "any" + QueueNames.FIFO_SUFFIX : "any"; // to report other mistakes too
         TopicKey key =
-                new TopicArn(placement.region(), placement.account(), Objects.requireNonNullElse(name, standIn)).key();
+                new TopicArn(placement.region(), placement.account(), Objects.requireNonNullElse(name, placeholder)).key();
         TopicDefinition initial = DeclaredTopic.initial(key.name());
         Map<String, String> attributes = attributes(initial, fifo);
         Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());

@@ -1,4 +1,4 @@
-/** The section {@code sns} of queue files. */
+/** Reads and applies the SNS topics and subscriptions that queue files and console requests declare. */
 @NullMarked
 package dev.polyqueue.api.aws.sns.provisioning;
 

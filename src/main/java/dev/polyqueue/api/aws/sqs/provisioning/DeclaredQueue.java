@@ -20,12 +20,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue that a file declares. Each attribute is valid by itself; their combination may not be.
+ * A queue that a queue file or a console request declares. Each attribute is valid by itself; their combination may not
+ * be.
  *
  * @param redriveLocation where the file names the dead-letter queue
  * @param attributes the checked attributes
- * @param destinations where messages are copied and moved to
- * @param tags the tags that the queue must have; it may have others
+ * @param destinations the queues that messages are copied and moved to
+ * @param tags the declared tags. A file adds them to the existing ones; a console request replaces those
  */
 record DeclaredQueue(
         Location location,
@@ -50,13 +51,13 @@ record DeclaredQueue(
     }
 
     /** The dead-letter queue, if there is one, with the location that names it. */
-    Map<QueueKey, Location> deadLetterPlaces() {
+    Map<QueueKey, Location> deadLetterLocations() {
         QueueKey target = deadLetterQueue();
         return target == null ? Map.of() : Map.of(target, redriveLocation);
     }
 
     /** The queues that messages are copied and moved to, with the locations that name them. */
-    Map<QueueKey, Location> destinationPlaces() {
+    Map<QueueKey, Location> destinationLocations() {
         Map<QueueKey, Location> locations = new HashMap<>();
         destinations
                 .values()

@@ -81,7 +81,9 @@ final class QueueReader {
         return hasValidName && placement.wanted() ? queue : null;
     }
 
-    /** Reads changes to an existing queue. Rules that involve its other attributes are checked when they are applied. */
+    /**
+     * Reads changes to an existing queue. Rules that involve its other attributes are checked when they are applied.
+     */
     static DeclaredQueue readChanges(Value value, Queue queue, Problems problems) {
         Placement placement = Placement.of(queue.account(), queue.key().region());
         DeclaredQueue changes = new QueueReader(section(value, problems), queue.key(), queue.kind(), placement, problems).readAttributes();
@@ -93,7 +95,9 @@ final class QueueReader {
         return new Section(value, "an SQS queue", KEYS, problems);
     }
 
-    /** Uses the suffix of the queue's name if {@code FifoQueue} is neither true nor false, which is reported elsewhere. */
+    /**
+     * Uses the suffix of the queue's name if {@code FifoQueue} is neither true nor false, which is reported elsewhere.
+     */
     private static QueueKind kind(@Nullable Value fifoQueue, String name) {
         String fifo = fifoQueue instanceof Value.Scalar scalar ? scalar.text() : "false";
         boolean isFifo = fifo.equalsIgnoreCase("true")
@@ -152,7 +156,10 @@ final class QueueReader {
         return value instanceof Value.Scalar scalar && scalar.text().equalsIgnoreCase("false");
     }
 
-    /** An attribute that is JSON in the API can be a mapping in the file. ARNs of the queue's own account move with it. */
+    /**
+     * An attribute that is JSON in the API can be a mapping in the file. ARNs of the declared account are rewritten to
+     * the actual account.
+     */
     private @Nullable String text(String name, Value value) {
         String text = value instanceof Value.Entries && attribute(name).range().isEmpty()
                 ? Json.write(value.plain())
@@ -191,7 +198,9 @@ return ""; // removes the policy
         return Map.of();
     }
 
-    /** The location of a part of a policy in the file. In a policy written as a string, all parts share one location. */
+    /**
+     * The location of a part of a policy in the file. In a policy written as a string, all parts share one location.
+     */
     private static Location location(Value policy, List<String> path) {
         Value value = policy;
         Location location = policy.location();
@@ -220,7 +229,9 @@ return ""; // removes the policy
                 : " must be " + attribute.range() + ", not " + value.kind();
     }
 
-    /** Reads {@code copyTo} and {@code moveTo}. Returns the valid destinations, and adds a problem for each invalid one. */
+    /**
+     * Reads {@code copyTo} and {@code moveTo}. Returns the valid destinations, and adds a problem for each invalid one.
+     */
     private Map<Forwarding, Destination> destinations() {
         Map<Forwarding, Destination> destinations = new EnumMap<>(Forwarding.class);
         for (Forwarding forwarding : Forwarding.values()) {

@@ -22,24 +22,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The queues that declared queues refer to: their dead-letter queues, and those that they copy and move their messages to.
+ * Checks the references between queues: dead-letter queues, {@code copyTo} and {@code moveTo}.
  *
  * @param queues the declared queues
  */
 record References(Map<QueueKey, DeclaredQueue> queues) {
 
-    /** Checks without the server. Assumes that a dead-letter queue that is not in the files exists on the server. */
+    /** Runs the checks that need no database. A dead-letter queue that is not declared is assumed to exist. */
     void check(Problems problems) {
         for (DeclaredQueue queue : queues.values()) {
             DeadLetterCandidate other = new DeadLetterCandidate(queue.kind(), Map.of());
             checkDeadLetterQueue(queue, key -> declared(key).or(() -> Optional.of(other)), problems);
         }
-        checkForCycles("the dead-letter queues", DeclaredQueue::deadLetterPlaces, this::deadLetterQueues, problems);
+        checkForCycles("the dead-letter queues", DeclaredQueue::deadLetterLocations, this::deadLetterQueues, problems);
         checkForCycles(
-                "copyTo and moveTo", DeclaredQueue::destinationPlaces, key -> destinations(key, Map.of()), problems);
+                "copyTo and moveTo", DeclaredQueue::destinationLocations, key -> destinations(key, Map.of()), problems);
     }
 
-    /** Checks with the queues that exist on the server. */
+    /** Checks that every referenced queue is declared or exists, and that no cycle runs through existing queues. */
     void check(QueueService server, Problems problems) {
         for (DeclaredQueue queue : queues.values()) {
             checkDeadLetterQueue(
@@ -61,7 +61,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
         Function<QueueKey, List<QueueKey>> next = key -> destinations(
                 key,
                 server.find(key).map(queue -> Forwarding.of(queue.definition())).orElse(Map.of()));
-        checkForCycles("copyTo and moveTo", DeclaredQueue::destinationPlaces, next, problems);
+        checkForCycles("copyTo and moveTo", DeclaredQueue::destinationLocations, next, problems);
     }
 
     private Optional<DeadLetterCandidate> declared(QueueKey key) {
@@ -140,7 +140,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
         DeclaredQueue declared = queues.get(queue);
         return declared == null
                 ? List.of()
-                : List.copyOf(declared.deadLetterPlaces().keySet());
+                : List.copyOf(declared.deadLetterLocations().keySet());
     }
 
     /** @param onServer the destinations that the queue has on the server. Those in the files take precedence */
@@ -158,8 +158,8 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
     }
 
     /**
-     * Returns the declared queues, each after those that it refers to. If that is impossible, at least after its dead-letter
-     * queue, without which it cannot be created.
+     * Returns the declared queues, each after those that it refers to. If the references form a cycle, each queue still
+     * follows its dead-letter queue, which must be created first.
      */
     List<DeclaredQueue> targetsFirst() {
         return targetsFirst(targetsFirst(queues.values(), key -> destinations(key, Map.of())), this::deadLetterQueues);

@@ -17,8 +17,10 @@ import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
-import dev.polyqueue.provisioning.Report;
-import dev.polyqueue.provisioning.Report.Change;
+import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.Reconciler;
+import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -60,7 +62,7 @@ public final class SqsSection implements ApiSection {
     /**
      * The declared queues.
      *
-     * @param queues each after the queues that it refers to
+     * @param queues ordered so that each follows the queues that it refers to
      */
     private record SqsDeclarations(List<DeclaredQueue> queues, References references) implements Declarations {
 
@@ -78,14 +80,14 @@ public final class SqsSection implements ApiSection {
         }
 
         @Override
-        public void apply(EngineServices engine, Report report, Problems problems) {
+        public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             for (DeclaredQueue queue : queues) {
-                problems.check(queue.location(), AwsException.class, () -> apply(queue, engine.queues(), report));
+                problems.check(queue.location(), AwsException.class, () -> apply(queue, engine.queues(), reconciler));
             }
         }
 
-        private static void apply(DeclaredQueue queue, QueueService queues, Report report) {
-            report.provision(
+        private static void apply(DeclaredQueue queue, QueueService queues, Reconciler reconciler) {
+            reconciler.reconcile(
                     queue,
                     () -> queues.find(queue.key()),
                     () -> {

@@ -1,4 +1,7 @@
-/** Creates the SQS queues that queue files declare, by the rules of CreateQueue, SetQueueAttributes and TagQueue. */
+/**
+ * Reads and applies the SQS queues that queue files and console requests declare, by the rules of CreateQueue,
+ * SetQueueAttributes and TagQueue.
+ */
 @NullMarked
 package dev.polyqueue.api.aws.sqs.provisioning;
 

@@ -13,15 +13,17 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes objects match their declarations, logs one line for each that did not, and counts the objects. */
-public final class Report {
+/** Creates or changes objects so that they match their declarations. Logs each change, and counts the outcomes. */
+public final class Reconciler {
 
     private static final int MAX_ATTEMPTS = 5;
 
     private final Consumer<String> info;
     private final Consumer<String> warning;
 
-    /** The titles of what may be changed, which is what this report has created; null for everything. */
+    /**
+     * The keys of the objects that may be changed, namely those that this instance has created; null for all objects.
+     */
     private @Nullable Set<Object> changeable;
 
     private int created;
@@ -29,37 +31,37 @@ public final class Report {
     private int unchanged;
 
     /**
-     * @param info receives lines about what was done
-     * @param warning receives lines about what could not be done
+     * @param info receives a line for each object that was created or changed
+     * @param warning receives a line for each difference that cannot be resolved
      */
-    public Report(Consumer<String> info, Consumer<String> warning) {
+    public Reconciler(Consumer<String> info, Consumer<String> warning) {
         this.info = info;
         this.warning = warning;
     }
 
-    /** A report that leaves alone what has existed before. */
-    static Report creatingOnly(Consumer<String> info) {
-        Report report = new Report(info, info);
-        report.changeable = new HashSet<>();
-        return report;
+    /** Returns a reconciler that does not change objects that already existed. */
+    static Reconciler creatingOnly(Consumer<String> info) {
+        Reconciler reconciler = new Reconciler(info, info);
+        reconciler.changeable = new HashSet<>();
+        return reconciler;
     }
 
     /**
-     * What to change in an object so that it matches its declaration.
+     * The change that makes an object match its declaration.
      *
-     * @param differences descriptions for the log; empty if the object matches
+     * @param differences descriptions for the log; empty if the object already matches
      * @param apply returns the changed object, or empty if it no longer exists
      */
     public record Change<T>(List<String> differences, Supplier<Optional<T>> apply) {
 
         /**
-         * A change whose differences are the keys in the file that change something.
+         * Creates a change whose differences are the declared keys that would alter the definition.
          *
-         * @param byKey for each key, how it changes a definition
+         * @param changesByKey for each declared key, how it changes a definition
          */
         public static <T, D> Change<T> of(
-                D definition, Map<String, UnaryOperator<D>> byKey, Supplier<Optional<T>> apply) {
-            List<String> keys = byKey.entrySet().stream()
+                D definition, Map<String, UnaryOperator<D>> changesByKey, Supplier<Optional<T>> apply) {
+            List<String> keys = changesByKey.entrySet().stream()
                     .filter(entry -> !entry.getValue().apply(definition).equals(definition))
                     .map(Map.Entry::getKey)
                     .toList();
@@ -68,12 +70,12 @@ public final class Report {
     }
 
     /**
-     * Creates an object, or changes the existing one. Tries again if others create or delete it at the same time.
+     * Creates an object, or changes the existing one. Retries if it is created or deleted concurrently.
      *
-     * @param create returns empty if the object exists
-     * @param unavailable the API's error if every attempt fails
+     * @param create returns empty if the object already exists
+     * @param unavailable supplies the API's error in case every attempt fails
      */
-    public <T> T provision(
+    public <T> T reconcile(
             Declared declared,
             Supplier<Optional<T>> find,
             Supplier<Optional<T>> create,
@@ -119,7 +121,7 @@ public final class Report {
      *
      * @param how the difference, and how the user can resolve it
      */
-    public void differs(Location location, Declared declared, String how) {
+    public void warnUnchangeable(Location location, Declared declared, String how) {
         warning.accept(declared.title() + " differs from its declaration: " + how + " (" + location + ")");
     }
 
