@@ -32,7 +32,9 @@ final class EnumParameterConverter implements ConditionalGenericConverter {
 
     @Override
     public @Nullable Object convert(@Nullable Object source, TypeDescriptor sourceType, TypeDescriptor targetType) {
- if (source == null) { return null; }
+        if (source == null) {
+            return null;
+        }
         return Stream.of(targetType.getType().getEnumConstants())
                 .filter(constant -> jsonName(constant).equalsIgnoreCase((String) source))
                 .findFirst()

@@ -29,7 +29,8 @@ public final class InputErrors {
             return "The " + source + " is not valid JSON: " + JsonBody.syntaxError(cause);
         }
         if (invalid instanceof UnrecognizedPropertyException unknown) {
-            return "There is no field " + unknown.getPropertyName() + ". The fields are " + unknown.getKnownPropertyIds();
+            return "There is no field " + unknown.getPropertyName() + ". The fields are "
+                    + unknown.getKnownPropertyIds();
         }
         String field = invalid.getPath().stream()
                 .map(step -> Objects.toString(step.getPropertyName(), String.valueOf(step.getIndex())))
@@ -47,21 +48,29 @@ public final class InputErrors {
         if (type == null || !type.isEnum()) {
             return "The value of " + name + " is not valid: " + value;
         }
-        List<String> names = Stream.of(type.getEnumConstants()).map(EnumParameterConverter::jsonName).toList();
+        List<String> names = Stream.of(type.getEnumConstants())
+                .map(EnumParameterConverter::jsonName)
+                .toList();
         int last = names.size() - 1;
-        return "%s must be %s or %s, not %s".formatted(name, String.join(", ", names.subList(0, last)), names.get(last), value);
+        return "%s must be %s or %s, not %s"
+                .formatted(name, String.join(", ", names.subList(0, last)), names.get(last), value);
     }
 
     static String ofField(FieldError error) {
         return error.contains(TypeMismatchException.class)
-                ? ofConversion(error.getField(), error.getRejectedValue(), error.unwrap(TypeMismatchException.class).getRequiredType())
+                ? ofConversion(
+                        error.getField(),
+                        error.getRejectedValue(),
+                        error.unwrap(TypeMismatchException.class).getRequiredType())
                 : ofConstraint(error.getField(), error.getRejectedValue(), error);
     }
 
     static Stream<String> ofParameter(ParameterValidationResult result) {
         String name = String.valueOf(result.getMethodParameter().getParameterName());
         return result.getResolvableErrors().stream()
-                .map(error -> error instanceof FieldError field ? ofField(field) : ofConstraint(name, result.getArgument(), error));
+                .map(error -> error instanceof FieldError field
+                        ? ofField(field)
+                        : ofConstraint(name, result.getArgument(), error));
     }
 
     /** The message of a constraint continues a sentence, as in "limit is 0, but must be between 1 and 500". */

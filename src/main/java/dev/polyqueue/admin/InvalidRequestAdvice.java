@@ -93,7 +93,8 @@ class InvalidRequestAdvice {
 
     @ExceptionHandler
     ResponseEntity<Problem> handle(MethodArgumentTypeMismatchException mismatch, HttpServletRequest request) {
-        return badRequest(InputErrors.ofConversion(mismatch.getName(), mismatch.getValue(), mismatch.getRequiredType()), request);
+        return badRequest(
+                InputErrors.ofConversion(mismatch.getName(), mismatch.getValue(), mismatch.getRequiredType()), request);
     }
 
     /** Handles the invalid fields of a body or a parameter object. */

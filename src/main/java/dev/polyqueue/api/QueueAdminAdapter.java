@@ -48,7 +48,10 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
 
     /** The owner that a request names, with the defaults in place of nulls. */
     public final Account owner(@Nullable String account, @Nullable String region) {
-        return new Account(provider(), Objects.requireNonNullElse(account, defaultAccount()), Objects.requireNonNullElse(region, defaultRegion()));
+        return new Account(
+                provider(),
+                Objects.requireNonNullElse(account, defaultAccount()),
+                Objects.requireNonNullElse(region, defaultRegion()));
     }
 
     /** The queue name that its owner chose. */

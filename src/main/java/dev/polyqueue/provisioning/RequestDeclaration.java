@@ -79,11 +79,16 @@ public final class RequestDeclaration {
 
     private static Value value(@Nullable Object json) {
         if (json instanceof Map<?, ?> object) {
-            return new Value.Entries(BODY, object.entrySet().stream()
-                    .map(member -> new Value.Entry(BODY, String.valueOf(member.getKey()), value(member.getValue()))).toList());
+            return new Value.Entries(
+                    BODY,
+                    object.entrySet().stream()
+                            .map(member ->
+                                    new Value.Entry(BODY, String.valueOf(member.getKey()), value(member.getValue())))
+                            .toList());
         }
         if (json instanceof List<?> array) {
-            return new Value.Items(BODY, array.stream().map(RequestDeclaration::value).toList());
+            return new Value.Items(
+                    BODY, array.stream().map(RequestDeclaration::value).toList());
         }
         return new Value.Scalar(BODY, Objects.toString(json, ""), type(json));
     }

@@ -219,7 +219,8 @@ class DeclaredQueuesIT {
                     - {name: second, deadLetterQueue: {name: elsewhere, maxReceiveCount: 2}}
                 """);
         assertThatThrownBy(() -> start(file).close())
-                .hasStackTraceContaining("q.yaml:4:39: the dead-letter queue elsewhere does not exist; declare or create it");
+                .hasStackTraceContaining(
+                        "q.yaml:4:39: the dead-letter queue elsewhere does not exist; declare or create it");
         Path made = QueueFileFixture.file(folder, "made.yaml", "sqs: {queues: [{name: elsewhere}]}");
         try (TestServer server = start(made);
                 SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1")) {

@@ -66,7 +66,9 @@ public class Problem extends ProblemDetail {
      */
     public ResponseEntity<Problem> toResponse(String path) {
         setInstance(URI.create(UriUtils.encodePath(path, StandardCharsets.UTF_8)));
-        return ResponseEntity.status(getStatus()).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(this);
+        return ResponseEntity.status(getStatus())
+                .contentType(MediaType.APPLICATION_PROBLEM_JSON)
+                .body(this);
     }
 
     /** Writes the status and the body, for filters. Controllers throw {@link InvalidRequestException} instead. */

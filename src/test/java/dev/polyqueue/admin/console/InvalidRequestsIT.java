@@ -40,8 +40,19 @@ class InvalidRequestsIT {
 
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.headers().firstValue("Content-Type")).contains("application/problem+json");
-        assertThat(JsonMapper.shared().readTree(response.body())).isEqualTo(JsonMapper.shared().valueToTree(Map.of(
-                "code", "InvalidRequest", "status", 400, "title", "Bad Request", "detail", detail, "instance", "/_polyqueue/" + path.substring(0, path.indexOf('?')))));
+        assertThat(JsonMapper.shared().readTree(response.body()))
+                .isEqualTo(JsonMapper.shared()
+                        .valueToTree(Map.of(
+                                "code",
+                                "InvalidRequest",
+                                "status",
+                                400,
+                                "title",
+                                "Bad Request",
+                                "detail",
+                                detail,
+                                "instance",
+                                "/_polyqueue/" + path.substring(0, path.indexOf('?')))));
     }
 
     @ParameterizedTest
@@ -55,7 +66,8 @@ class InvalidRequestsIT {
     void aTaskWithAMistakeIsNotStarted(String body, String detail) {
         CLIENT.createQueue("orders");
 
-        assertThat(CLIENT.post("/orders/tasks", body).at("/detail").asString("")).contains(detail);
+        assertThat(CLIENT.post("/orders/tasks", body).at("/detail").asString(""))
+                .contains(detail);
         assertThat(CLIENT.get("/orders").at("/tasks")).isEmpty();
     }
 
@@ -69,10 +81,13 @@ class InvalidRequestsIT {
     void aPathThatIsNoUriGetsItsErrorToo() throws IOException {
         try (Socket socket = new Socket("localhost", TestServer.shared().port())) {
             socket.setSoTimeout(60_000);
-            socket.getOutputStream().write("GET /_polyqueue/queues/a|b HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream()
+                    .write("GET /_polyqueue/queues/a|b HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
+                            .getBytes(StandardCharsets.US_ASCII));
 
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .startsWith("HTTP/1.1 404").contains("There is no queue a|b", "/_polyqueue/queues/a%7Cb");
+                    .startsWith("HTTP/1.1 404")
+                    .contains("There is no queue a|b", "/_polyqueue/queues/a%7Cb");
         }
     }
 }

@@ -165,10 +165,15 @@ class QueueSettingsIT {
 
         client.send(client.urlOf("orders"), "Hello");
 
-        assertThat(client.sqs.receiveMessage(request -> request.queueUrl(audit).waitTimeSeconds(20)).messages()).extracting(message -> message.body()).containsExactly("Hello");
+        assertThat(client.sqs
+                        .receiveMessage(request -> request.queueUrl(audit).waitTimeSeconds(20))
+                        .messages())
+                .extracting(message -> message.body())
+                .containsExactly("Hello");
         assertThat(refusal("PATCH", "/audit", "{'moveTo': 'orders'}")).contains("cycle: audit -> orders -> audit");
         assertThat(refusal("PATCH", "/audit", "{'copyTo': 'none'}")).contains("none of copyTo does not exist");
-        assertThat(refusal("POST", "", "{'name': 'audit', 'copyTo': 'none'}")).contains("none of copyTo does not exist");
+        assertThat(refusal("POST", "", "{'name': 'audit', 'copyTo': 'none'}"))
+                .contains("none of copyTo does not exist");
         assertThat(refusal("POST", "", "{'name': 'orders', 'copyTo': ''}")).contains("already exists", "copyTo");
 
         client.sendJson("PATCH", "/_polyqueue/queues/orders?account=" + client.account, json("{'copyTo': null}"));
@@ -182,30 +187,40 @@ class QueueSettingsIT {
 
         assertThat(refusal("PATCH", "/orders", "{'VisibilityTimeout': 5, 'DelaySecond': 1, 'MaximumMessageSize': 1}"))
                 .contains("did you mean \"DelaySeconds\"", "MaximumMessageSize must be");
-        assertThat(refusal("PATCH", "/orders", "{'VisibilityTimeout': 5, 'name': 'other'}")).isEqualTo("name cannot be changed");
-        assertThat(refusal("POST", "", "{'name': 'other', 'region': 'eu-west-1'}")).contains("belongs in the query");
+        assertThat(refusal("PATCH", "/orders", "{'VisibilityTimeout': 5, 'name': 'other'}"))
+                .isEqualTo("name cannot be changed");
+        assertThat(refusal("POST", "", "{'name': 'other', 'region': 'eu-west-1'}"))
+                .contains("belongs in the query");
         assertThat(client.get("/orders").at("/visibilityTimeout").intValue()).isEqualTo(30);
     }
 
     /** Valid only together with the deduplication scope that the queue already has. */
     @Test
     void aChangeIsCheckedAgainstTheAttributesThatItOmits() {
-        JsonNode queue = create("SQS", json("{'name': 'scoped-%s.fifo', 'FifoQueue': true, 'DeduplicationScope': 'messageGroup'}".formatted(client.account)));
+        JsonNode queue = create(
+                "SQS",
+                json("{'name': 'scoped-%s.fifo', 'FifoQueue': true, 'DeduplicationScope': 'messageGroup'}"
+                        .formatted(client.account)));
 
         client.sendJson("PATCH", path(queue), json("{'FifoThroughputLimit': 'perMessageGroupId'}"));
 
-        assertThat(show(queue).at("/attributes/FifoThroughputLimit").stringValue()).isEqualTo("perMessageGroupId");
+        assertThat(show(queue).at("/attributes/FifoThroughputLimit").stringValue())
+                .isEqualTo("perMessageGroupId");
     }
 
     @Test
     void aTopicOfMnsTakesTagsAsInAQueueFile() {
-        client.sendJson("POST", "/_polyqueue/topics?api=MNS&account=" + client.account, json("{'name': 'news', 'tags': {'team': 'shop'}}"));
+        client.sendJson(
+                "POST",
+                "/_polyqueue/topics?api=MNS&account=" + client.account,
+                json("{'name': 'news', 'tags': {'team': 'shop'}}"));
 
         assertThat(client.read("/topics/news?api=MNS").at("/tags").toString()).isEqualTo(json("{'team':'shop'}"));
     }
 
     private String refusal(String method, String path, String body) {
-        HttpResponse<String> response = client.sendJson(method, "/_polyqueue/queues" + path + "?account=" + client.account, json(body));
+        HttpResponse<String> response =
+                client.sendJson(method, "/_polyqueue/queues" + path + "?account=" + client.account, json(body));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
         return JsonMapper.shared().readTree(response.body()).at("/detail").stringValue();
     }

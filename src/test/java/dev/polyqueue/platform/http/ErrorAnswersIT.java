@@ -61,8 +61,9 @@ class ErrorAnswersIT {
         String code = error.replace(" ", "");
         String message = status == 400 ? "The request is not valid HTTP" : error;
         assertThat(answer)
-.contains("\r\n\r\n{\"code\":\"%s\",\"status\":%d,\"title\":\"%s\",\"detail\":\"%s".formatted(code, status, error, message))
-.endsWith("\"}");
+                .contains("\r\n\r\n{\"code\":\"%s\",\"status\":%d,\"title\":\"%s\",\"detail\":\"%s"
+                        .formatted(code, status, error, message))
+                .endsWith("\"}");
     }
 
     private static String answer(String request) throws IOException {

@@ -166,5 +166,4 @@ public final class QueueCatalog {
                                                         .map(ConsumerGroup::name)
                                                         .toList())));
     }
-
 }

@@ -13,7 +13,11 @@ import org.springdoc.core.annotations.ParameterObject;
  * @param region the region of the queue. By default, any
  */
 @ParameterObject
-public record QueueReference(String queue, @Nullable QueueApi api, @Nullable String account, @Nullable String region) {
+public record QueueReference(
+        String queue,
+        @Nullable QueueApi api,
+        @Nullable String account,
+        @Nullable String region) {
 
     /** The path of all requests about one queue. */
     public static final String PATH = "/_polyqueue/queues/{queue}";
@@ -21,7 +25,9 @@ public record QueueReference(String queue, @Nullable QueueApi api, @Nullable Str
     /** The key of the queue; null unless the reference is complete. */
     @Nullable
     QueueKey key() {
-        return api == null || account == null || region == null ? null : new QueueKey(api.provider(), account, region, queue);
+        return api == null || account == null || region == null
+                ? null
+                : new QueueKey(api.provider(), account, region, queue);
     }
 
     boolean matches(QueueKey key, String name) {

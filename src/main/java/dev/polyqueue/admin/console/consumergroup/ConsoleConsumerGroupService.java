@@ -29,7 +29,7 @@ import org.springframework.stereotype.Service;
 class ConsoleConsumerGroupService {
 
     private static final int MAX_TRIED = 100;
-private static final int MAX_SHOWN = 10;
+    private static final int MAX_SHOWN = 10;
     private static final String ATTRIBUTE = "attribute.";
     private static final SearchCriteria LATEST = new SearchCriteria(
             MessageState.ANY,
@@ -47,13 +47,14 @@ private static final int MAX_SHOWN = 10;
     private final QueueCatalog catalog;
     private final MessageSearchService search;
     private final ApiNames apis;
-private final ConsumerGroupEditor editor;
+    private final ConsumerGroupEditor editor;
 
-    ConsoleConsumerGroupService(QueueCatalog catalog, MessageSearchService search, ApiNames apis, ConsumerGroupEditor editor) {
+    ConsoleConsumerGroupService(
+            QueueCatalog catalog, MessageSearchService search, ApiNames apis, ConsumerGroupEditor editor) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
-this.editor = editor;
+        this.editor = editor;
     }
 
     private ConsumerGroupActions actions(Queue queue) {
@@ -69,10 +70,7 @@ this.editor = editor;
         editor.create(queue, attributes);
     }
 
-    void change(
-            QueueReference reference,
-            String group,
-            Map<String, @Nullable Object> attributes) {
+    void change(QueueReference reference, String group, Map<String, @Nullable Object> attributes) {
         Queue queue = findToChange(reference);
         editor.change(queue, QueueCatalog.consumerGroup(queue, group), attributes);
     }
@@ -82,10 +80,7 @@ this.editor = editor;
         editor.delete(queue, QueueCatalog.consumerGroup(queue, group));
     }
 
-    CompletableFuture<FilterTrial> tryFilter(
-            QueueReference reference,
-            String filter,
-            Map<String, String> parameters) {
+    CompletableFuture<FilterTrial> tryFilter(QueueReference reference, String filter, Map<String, String> parameters) {
         Queue queue = catalog.find(reference);
         AttributeFilter compiled = actions(queue).filter(filter);
         List<Attribute> attributes = parameters.entrySet().stream()
@@ -99,7 +94,8 @@ this.editor = editor;
                     .map(found -> tried(queue, found, compiled))
                     .toList();
             int selected = (int) tried.stream().filter(TriedMessage::selected).count();
-            return new FilterTrial(selects, selected, tried.size(), tried.subList(0, Math.min(tried.size(), MAX_SHOWN)));
+            return new FilterTrial(
+                    selects, selected, tried.size(), tried.subList(0, Math.min(tried.size(), MAX_SHOWN)));
         });
     }
 

@@ -29,8 +29,8 @@ class ConsumerGroupsController {
     private final ConsoleConsumerGroupService groups;
 
     ConsumerGroupsController(ConsoleConsumerGroupService groups) {
-this.groups = groups;
-}
+        this.groups = groups;
+    }
 
     /**
      * Creates a consumer group. The body has the format of a consumer group in a queue file, and is checked by the
@@ -41,8 +41,8 @@ this.groups = groups;
     @PostMapping("/groups")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void addConsumerGroup(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
-groups.create(reference, attributes);
-}
+        groups.create(reference, attributes);
+    }
 
     /**
      * Changes a consumer group. The body is as in {@code addConsumerGroup}. Omitted attributes keep their values.
@@ -56,8 +56,8 @@ groups.create(reference, attributes);
             QueueReference reference,
             @PathVariable String group,
             @RequestBody Map<String, @Nullable Object> attributes) {
-groups.change(reference, group, attributes);
-}
+        groups.change(reference, group, attributes);
+    }
 
     /**
      * Deletes a consumer group with its messages.
@@ -67,8 +67,8 @@ groups.change(reference, group, attributes);
     @DeleteMapping("/groups/{group}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void removeConsumerGroup(QueueReference reference, @PathVariable String group) {
-groups.delete(reference, group);
-}
+        groups.delete(reference, group);
+    }
 
     /**
      * Tries out a consumer group filter. It is applied to the latest messages of the queue, and to a sample message
@@ -81,6 +81,6 @@ groups.delete(reference, group);
             QueueReference reference,
             @RequestParam String filter,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters) {
-return groups.tryFilter(reference, filter, parameters);
-}
+        return groups.tryFilter(reference, filter, parameters);
+    }
 }

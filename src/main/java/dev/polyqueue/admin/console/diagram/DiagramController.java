@@ -17,8 +17,8 @@ class DiagramController {
     private final DiagramService diagrams;
 
     DiagramController(DiagramService diagrams) {
-this.diagrams = diagrams;
-}
+        this.diagrams = diagrams;
+    }
 
     /**
      * Shows how topics, queues, consumer groups and dead-letter queues are connected, with their counts. The diagram
@@ -31,6 +31,6 @@ this.diagrams = diagrams;
     @GetMapping("/_polyqueue/diagram")
     CompletableFuture<Diagram> showDiagram(
             @RequestParam(defaultValue = "") String search, @RequestParam(required = false) @Nullable String account) {
-return diagrams.diagram(search, account);
-}
+        return diagrams.diagram(search, account);
+    }
 }

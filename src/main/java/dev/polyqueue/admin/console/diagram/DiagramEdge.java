@@ -15,14 +15,25 @@ import org.jspecify.annotations.Nullable;
  *     absent
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record DiagramEdge(String from, String to, Kind kind, @Nullable String filter, @Nullable Integer maxReceiveCount, @Nullable String failure) {
+record DiagramEdge(
+        String from,
+        String to,
+        Kind kind,
+        @Nullable String filter,
+        @Nullable Integer maxReceiveCount,
+        @Nullable String failure) {
 
     enum Kind {
-        @JsonProperty("subscription") SUBSCRIPTION,
-        @JsonProperty("consumerGroup") CONSUMER_GROUP,
-        @JsonProperty("deadLetters") DEAD_LETTERS,
-        @JsonProperty("copyTo") COPY_TO,
-        @JsonProperty("moveTo") MOVE_TO
+        @JsonProperty("subscription")
+        SUBSCRIPTION,
+        @JsonProperty("consumerGroup")
+        CONSUMER_GROUP,
+        @JsonProperty("deadLetters")
+        DEAD_LETTERS,
+        @JsonProperty("copyTo")
+        COPY_TO,
+        @JsonProperty("moveTo")
+        MOVE_TO
     }
 
     static DiagramEdge subscription(String from, String to, @Nullable String filter, @Nullable String failure) {
@@ -38,6 +49,7 @@ record DiagramEdge(String from, String to, Kind kind, @Nullable String filter, @
     }
 
     static DiagramEdge forwarding(String from, String to, Forwarding forwarding) {
-        return new DiagramEdge(from, to, forwarding == Forwarding.COPY_TO ? Kind.COPY_TO : Kind.MOVE_TO, null, null, null);
+        return new DiagramEdge(
+                from, to, forwarding == Forwarding.COPY_TO ? Kind.COPY_TO : Kind.MOVE_TO, null, null, null);
     }
 }

@@ -37,7 +37,9 @@ final class DiagramGraph {
     }
 
     boolean getsDeadLetters(String id) {
-        return edges.stream().anyMatch(edge -> edge.kind() == DiagramEdge.Kind.DEAD_LETTERS && edge.to().equals(id));
+        return edges.stream()
+                .anyMatch(edge -> edge.kind() == DiagramEdge.Kind.DEAD_LETTERS
+                        && edge.to().equals(id));
     }
 
     CompletableFuture<Diagram> diagram(String search) {
@@ -52,8 +54,7 @@ final class DiagramGraph {
                         nodes.stream().map(CompletableFuture::join).toList(),
                         edges.stream()
                                 .filter(edge -> shown.contains(edge.from()) && shown.contains(edge.to()))
-                                .sorted(Comparator.comparing(DiagramEdge::from)
-                                        .thenComparing(DiagramEdge::to))
+                                .sorted(Comparator.comparing(DiagramEdge::from).thenComparing(DiagramEdge::to))
                                 .toList(),
                         selected.size()));
     }

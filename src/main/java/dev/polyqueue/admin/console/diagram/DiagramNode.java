@@ -21,27 +21,68 @@ import org.jspecify.annotations.Nullable;
  * @param waiting how many messages of a topic have not yet been delivered to every subscription
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record DiagramNode(String id, Kind kind, String name, String api, String account, String region, String key,
-        @Nullable String group, @Nullable QueueView queue, @Nullable MessageCounts counts, @Nullable Boolean enabled, @Nullable Long waiting) {
+record DiagramNode(
+        String id,
+        Kind kind,
+        String name,
+        String api,
+        String account,
+        String region,
+        String key,
+        @Nullable String group,
+        @Nullable QueueView queue,
+        @Nullable MessageCounts counts,
+        @Nullable Boolean enabled,
+        @Nullable Long waiting) {
 
     enum Kind {
-        @JsonProperty("topic") TOPIC,
-        @JsonProperty("endpoint") ENDPOINT,
-        @JsonProperty("queue") QUEUE,
-        @JsonProperty("consumerGroup") CONSUMER_GROUP,
-        @JsonProperty("deadLetterQueue") DEAD_LETTER_QUEUE
+        @JsonProperty("topic")
+        TOPIC,
+        @JsonProperty("endpoint")
+        ENDPOINT,
+        @JsonProperty("queue")
+        QUEUE,
+        @JsonProperty("consumerGroup")
+        CONSUMER_GROUP,
+        @JsonProperty("deadLetterQueue")
+        DEAD_LETTER_QUEUE
     }
 
     static DiagramNode ofQueue(String id, QueueView queue, boolean isDeadLetterQueue) {
         Kind kind = isDeadLetterQueue ? Kind.DEAD_LETTER_QUEUE : Kind.QUEUE;
-        return new DiagramNode(id, kind, queue.name(), queue.api(), queue.account(), queue.region(), queue.key(), null, queue, null, null, null);
+        return new DiagramNode(
+                id,
+                kind,
+                queue.name(),
+                queue.api(),
+                queue.account(),
+                queue.region(),
+                queue.key(),
+                null,
+                queue,
+                null,
+                null,
+                null);
     }
 
-    static DiagramNode ofGroup(String id, String name, QueueKey queue, ConsumerGroup group, @Nullable MessageCounts counts) {
+    static DiagramNode ofGroup(
+            String id, String name, QueueKey queue, ConsumerGroup group, @Nullable MessageCounts counts) {
         Kind kind = group.isDeadLetterGroup() ? Kind.DEAD_LETTER_QUEUE : Kind.CONSUMER_GROUP;
         Boolean enabled = group.isDeadLetterGroup() ? null : group.enabled();
         String api = queue.provider().queueApi().name();
-        return new DiagramNode(id, kind, name, api, queue.account(), queue.region(), queue.name(), group.name(), null, counts, enabled, null);
+        return new DiagramNode(
+                id,
+                kind,
+                name,
+                api,
+                queue.account(),
+                queue.region(),
+                queue.name(),
+                group.name(),
+                null,
+                counts,
+                enabled,
+                null);
     }
 
     static DiagramNode ofTopic(String id, TopicKey topic, long waiting) {
@@ -54,6 +95,7 @@ record DiagramNode(String id, Kind kind, String name, String api, String account
 
     private static DiagramNode of(String id, Kind kind, String name, TopicKey topic, @Nullable Long waiting) {
         String api = topic.provider().topicApi().name();
-        return new DiagramNode(id, kind, name, api, topic.account(), topic.region(), topic.name(), null, null, null, null, waiting);
+        return new DiagramNode(
+                id, kind, name, api, topic.account(), topic.region(), topic.name(), null, null, null, null, waiting);
     }
 }

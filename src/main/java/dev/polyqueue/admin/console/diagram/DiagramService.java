@@ -42,12 +42,7 @@ class DiagramService {
     private final TopicApis topicApis;
     private final ApiNames apis;
 
-    DiagramService(
-            QueueCatalog catalog,
-            QueueCounts counts,
-            TopicService topics,
-            TopicApis topicApis,
-            ApiNames apis) {
+    DiagramService(QueueCatalog catalog, QueueCounts counts, TopicService topics, TopicApis topicApis, ApiNames apis) {
         this.catalog = catalog;
         this.counts = counts;
         this.topics = topics;
@@ -55,8 +50,7 @@ class DiagramService {
         this.apis = apis;
     }
 
-    CompletableFuture<Diagram> diagram(
-            String search, @Nullable String account) {
+    CompletableFuture<Diagram> diagram(String search, @Nullable String account) {
         AccountFilter accounts = AccountFilter.of(account, apis);
         Map<Long, Depth> depths = counts.latest();
         Stream<Entry> queues = catalog.all().stream()
@@ -64,13 +58,13 @@ class DiagramService {
         DiagramGraph graph = new DiagramGraph();
         counts.sorted(queues, QueueOrder.WORST, depths)
                 .values()
-                .forEach(entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
+                .forEach(
+                        entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
         List<Topic> found = topics.search(accounts.names(), "", MAX_TOPICS);
         CompletableFuture<Map<Long, Long>> waiting = topics.messageCounts(found);
         found.forEach(topic -> addTopic(graph, topic, waiting));
         return graph.diagram(search);
     }
-
 
     private void addQueue(DiagramGraph graph, Entry entry, @Nullable Depth depth) {
         Queue queue = entry.queue();
@@ -85,7 +79,9 @@ class DiagramService {
             graph.addEdge(DiagramEdge.deadLetters(id, target, redrive.maxReceiveCount()));
         }
         for (Forwarding forwarding : Forwarding.values()) {
-            forwarding.target(queue).ifPresent(target -> graph.addEdge(DiagramEdge.forwarding(id, id(target), forwarding)));
+            forwarding
+                    .target(queue)
+                    .ifPresent(target -> graph.addEdge(DiagramEdge.forwarding(id, id(target), forwarding)));
         }
         addConsumerGroups(graph, entry, depth != null && depth.deadLetters() > 0);
     }
@@ -96,7 +92,9 @@ class DiagramService {
         String queueId = id(queue.key());
         boolean hasSeveral = queue.consumerGroups().size() > 1;
         for (ConsumerGroup group : queue.consumerGroups()) {
-            String name = hasSeveral && apis.of(queue) instanceof ConsumerGroupActions actions ? actions.groupName(queue, group) : entry.name();
+            String name = hasSeveral && apis.of(queue) instanceof ConsumerGroupActions actions
+                    ? actions.groupName(queue, group)
+                    : entry.name();
             String source = queueId;
             if (hasSeveral) {
                 source = addGroupNode(graph, queue, group, name);
@@ -114,15 +112,25 @@ class DiagramService {
     /** Returns the ID of the node. */
     private String addGroupNode(DiagramGraph graph, Queue queue, ConsumerGroup group, String name) {
         String id = id(queue.key()) + "/" + group.name();
-        graph.addNode(id, name, () -> counts.ofGroup(queue, group, COUNT_TIMEOUT).thenApply(counted -> DiagramNode.ofGroup(id, name, queue.key(), group, counted)));
+        graph.addNode(
+                id,
+                name,
+                () -> counts.ofGroup(queue, group, COUNT_TIMEOUT)
+                        .thenApply(counted -> DiagramNode.ofGroup(id, name, queue.key(), group, counted)));
         return id;
     }
 
     /** @param waiting the number of undelivered messages, by topic ID */
     private void addTopic(DiagramGraph graph, Topic topic, CompletableFuture<Map<Long, Long>> waiting) {
         String id = "topic/" + topic.id();
-        graph.addNode(id, topic.key().name(), () -> waiting.thenApply(all -> DiagramNode.ofTopic(id, topic.key(), all.getOrDefault(topic.id(), 0L))));
-        topicApis.of(topic).subscriptions(topic).forEach(subscription -> addSubscription(graph, id, topic, subscription));
+        graph.addNode(
+                id,
+                topic.key().name(),
+                () -> waiting.thenApply(all -> DiagramNode.ofTopic(id, topic.key(), all.getOrDefault(topic.id(), 0L))));
+        topicApis
+                .of(topic)
+                .subscriptions(topic)
+                .forEach(subscription -> addSubscription(graph, id, topic, subscription));
     }
 
     private void addSubscription(DiagramGraph graph, String topicId, Topic topic, Subscription subscription) {
@@ -133,7 +141,10 @@ class DiagramService {
             DiagramNode endpoint = DiagramNode.ofEndpoint(target, described.endpoint(), topic.key());
             graph.addNode(target, endpoint.name(), () -> CompletableFuture.completedFuture(endpoint));
         }
-        String failure = topicApis.latestFailure(topic, subscription).map(Failure::reason).orElse(described.note());
+        String failure = topicApis
+                .latestFailure(topic, subscription)
+                .map(Failure::reason)
+                .orElse(described.note());
         graph.addEdge(DiagramEdge.subscription(topicId, target, described.filter(), failure));
         QueueKey deadLetterQueue = topic.deadLetterQueueOf(subscription);
         if (deadLetterQueue != null) { // starts at the topic, because the subscribed queue never had these messages

@@ -52,10 +52,7 @@ class AllQueuesSearchService {
     }
 
     CompletableFuture<SearchResults> search(
-            Map<String, String> parameters,
-            @Nullable String account,
-            String after,
-            int limit) {
+            Map<String, String> parameters, @Nullable String account, String after, int limit) {
         Matcher cursor = CURSOR.matcher(after);
         if (!cursor.matches()) {
             throw new InvalidRequestException("after must be the value of next in an earlier response");
@@ -65,7 +62,7 @@ class AllQueuesSearchService {
                     "This searches all queues of an account, so it has no api, region or group");
         }
         int firstId = Integer.parseInt(cursor.group(1));
-        MessagePosition position =  MessageKeys.parseCursor(cursor.group(2));
+        MessagePosition position = MessageKeys.parseCursor(cursor.group(2));
         Map<Provider, MessageFilter> filters = apis.all().stream()
                 .collect(Collectors.toMap(QueueAdminAdapter::provider, api -> MessageFilter.of(parameters, api)));
         AccountFilter accounts = AccountFilter.of(account, apis);

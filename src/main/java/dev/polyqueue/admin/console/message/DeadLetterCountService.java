@@ -48,10 +48,7 @@ class DeadLetterCountService {
     }
 
     CompletableFuture<DeadLetterCounts> count(
-            QueueReference reference,
-            @Nullable String group,
-            @Nullable String by,
-            @Nullable String after) {
+            QueueReference reference, @Nullable String group, @Nullable String by, @Nullable String after) {
         MessagePosition start = MessageKeys.parseCursor(after);
         Queue queue = catalog.find(reference);
         SearchCriteria all = MessageFilter.of(Map.of(), apis.of(queue))
@@ -91,7 +88,10 @@ class DeadLetterCountService {
             MessagePosition end = step.end();
             return end == null || kinds.size() >= MAX_KINDS || System.nanoTime() - start > MAX_NANOS
                     ? CompletableFuture.completedFuture(new DeadLetterCounts(
-                            List.copyOf(kinds.values()), attributes, read, end == null ? null : MessageKeys.format(end)))
+                            List.copyOf(kinds.values()),
+                            attributes,
+                            read,
+                            end == null ? null : MessageKeys.format(end)))
                     : continueAfter(end);
         }
 
@@ -99,7 +99,8 @@ class DeadLetterCountService {
             String source = message.deadLetterSource();
             String value = attribute == null ? null : MessageFilter.attribute(message, attribute);
             Instant sent = Instant.ofEpochMilli(message.sentAt());
-            kinds.merge(new Cause(source, value), new DeadLetterKind(source, value, 1, sent, sent), DeadLetterKind::plus);
+            kinds.merge(
+                    new Cause(source, value), new DeadLetterKind(source, value, 1, sent, sent), DeadLetterKind::plus);
             for (Attribute each : message.attributes().user()) {
                 if (attributes.size() < MAX_ATTRIBUTES) {
                     attributes.add(each.name());

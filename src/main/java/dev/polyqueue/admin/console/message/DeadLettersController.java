@@ -20,8 +20,8 @@ class DeadLettersController {
     private final DeadLetterCountService deadLetters;
 
     DeadLettersController(DeadLetterCountService deadLetters) {
-this.deadLetters = deadLetters;
-}
+        this.deadLetters = deadLetters;
+    }
 
     /**
      * Counts dead letters by source and cause. One request counts for a quarter of a second. While the response has
@@ -38,6 +38,6 @@ this.deadLetters = deadLetters;
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String by,
             @RequestParam(required = false) @Nullable String after) {
-return deadLetters.count(reference, group, by, after);
-}
+        return deadLetters.count(reference, group, by, after);
+    }
 }

@@ -34,10 +34,10 @@ class MessageBrowseService {
     private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final QueueCatalog catalog;
-private final MessageSearchService search;
+    private final MessageSearchService search;
     private final Clocks clocks;
     private final ApiNames apis;
-private final @Nullable MessageHistory history;
+    private final @Nullable MessageHistory history;
 
     /** @param history null if the test tools are off */
     MessageBrowseService(
@@ -65,11 +65,7 @@ private final @Nullable MessageHistory history;
         return page(queue, QueueCatalog.consumerGroup(queue, group), filter, start, limit);
     }
 
-    CompletableFuture<MessageView> show(
-            QueueReference reference,
-            String key,
-            @Nullable String group,
-            boolean body) {
+    CompletableFuture<MessageView> show(QueueReference reference, String key, @Nullable String group, boolean body) {
         MessagePosition position = MessageKeys.parse(key);
         Queue queue = catalog.find(reference);
         return search.find(queue, QueueCatalog.consumerGroup(queue, group), position, body)

@@ -59,15 +59,11 @@ class MessageGroupService {
     }
 
     CompletableFuture<MessageGroupPage> list(
-            QueueReference reference,
-            String text,
-            boolean blocked,
-            MessageGroupSort order,
-            long after,
-            int limit) {
+            QueueReference reference, String text, boolean blocked, MessageGroupSort order, long after, int limit) {
         Queue queue = catalog.find(reference);
         if (!queue.isFifo()) {
-            throw new InvalidRequestException(apis.queueName(queue) + " has no message groups, because it is not a FIFO queue");
+            throw new InvalidRequestException(
+                    apis.queueName(queue) + " has no message groups, because it is not a FIFO queue");
         }
         return search.groups(queue, queue.primary(), text.strip(), blocked, order.order(), after, limit)
                 .thenApplyAsync(found -> page(queue, found, limit));

@@ -20,8 +20,8 @@ class MessageGroupsController {
     private final MessageGroupService groups;
 
     MessageGroupsController(MessageGroupService groups) {
-this.groups = groups;
-}
+        this.groups = groups;
+    }
 
     /**
      * Lists the message groups of a FIFO queue. A message group is blocked while its first message is hidden, that is,
@@ -41,6 +41,6 @@ this.groups = groups;
             @RequestParam(defaultValue = "oldest") MessageGroupSort order,
             @RequestParam(defaultValue = "0") long after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = 500) int limit) {
-return groups.list(reference, text, blocked, order, after, limit);
-}
+        return groups.list(reference, text, blocked, order, after, limit);
+    }
 }

@@ -17,7 +17,7 @@ public final class MessageKeys {
     private static final Pattern KEY = Pattern.compile(
             "(-?[0-9]{1,10})\\.(-?[0-9]{1,19})\\.([0-9]{1,19})(?:\\.([0-9]{1,19})\\.([A-Za-z0-9_-]+))?");
 
-private MessageKeys() {}
+    private MessageKeys() {}
 
     public static String format(MessagePosition position) {
         String key = position.bucket() + "." + position.visibleAt() + "." + position.id();

@@ -75,10 +75,14 @@ public record MessageView(
     public static final int PREVIEW_LENGTH = 300;
 
     public enum State {
-        @JsonProperty("visible") VISIBLE,
-        @JsonProperty("inFlight") IN_FLIGHT,
-        @JsonProperty("delayed") DELAYED,
-        @JsonProperty("gone") GONE;
+        @JsonProperty("visible")
+        VISIBLE,
+        @JsonProperty("inFlight")
+        IN_FLIGHT,
+        @JsonProperty("delayed")
+        DELAYED,
+        @JsonProperty("gone")
+        GONE;
 
         static State of(MessageState state) {
             return switch (state) {

@@ -24,8 +24,8 @@ class MessagesController {
     private final MessageBrowseService messages;
 
     MessagesController(MessageBrowseService messages) {
-this.messages = messages;
-}
+        this.messages = messages;
+    }
 
     /**
      * Lists or searches messages without receiving them. Messages can also be selected by a field of a JSON body, such
@@ -51,8 +51,8 @@ this.messages = messages;
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = MessageBrowseService.MAX_PAGE) int limit) {
-return messages.list(reference, parameters, group, after, limit);
-}
+        return messages.list(reference, parameters, group, after, limit);
+    }
 
     /**
      * Shows a message without receiving it. If the test tools are on, the response includes the message's history, and
@@ -68,6 +68,6 @@ return messages.list(reference, parameters, group, after, limit);
             @PathVariable("message") String key,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(defaultValue = "true") boolean body) {
-return messages.show(reference, key, group, body);
-}
+        return messages.show(reference, key, group, body);
+    }
 }

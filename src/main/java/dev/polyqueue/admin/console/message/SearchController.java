@@ -20,8 +20,8 @@ class SearchController {
     private final AllQueuesSearchService search;
 
     SearchController(AllQueuesSearchService search) {
-this.search = search;
-}
+        this.search = search;
+    }
 
     /**
      * Searches the messages of all queues without receiving them. They are selected as in {@code listMessages}, by
@@ -41,6 +41,6 @@ this.search = search;
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(defaultValue = "0") String after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = MessageBrowseService.MAX_PAGE) int limit) {
-return search.search(parameters, account, after, limit);
-}
+        return search.search(parameters, account, after, limit);
+    }
 }

@@ -49,7 +49,7 @@ class ConsoleQueueService {
     private final BulkTaskService tasks;
     private final Clocks clocks;
     private final ApiNames apis;
-private final Map<Provider, QueueEditor> editors;
+    private final Map<Provider, QueueEditor> editors;
 
     ConsoleQueueService(
             QueueCatalog catalog,
@@ -59,7 +59,8 @@ private final Map<Provider, QueueEditor> editors;
             MoveTaskService redrives,
             BulkTaskService tasks,
             Clocks clocks,
-            ApiNames apis, List<QueueEditor> editors) {
+            ApiNames apis,
+            List<QueueEditor> editors) {
         this.catalog = catalog;
         this.counts = counts;
         this.queues = queues;
@@ -68,7 +69,7 @@ private final Map<Provider, QueueEditor> editors;
         this.tasks = tasks;
         this.clocks = clocks;
         this.apis = apis;
-this.editors = editors.stream().collect(Collectors.toMap(QueueEditor::provider, editor -> editor));
+        this.editors = editors.stream().collect(Collectors.toMap(QueueEditor::provider, editor -> editor));
     }
 
     QueuePage list(
@@ -84,7 +85,8 @@ this.editors = editors.stream().collect(Collectors.toMap(QueueEditor::provider, 
         NavigableMap<Position, Entry> all = counts.sorted(
                 catalog.all().stream()
                         .filter(entry -> entry.isNamedLike(search))
-                        .filter(entry -> api == null || api.provider() == entry.queue().key().provider())
+                        .filter(entry -> api == null
+                                || api.provider() == entry.queue().key().provider())
                         .filter(entry -> accounts.includes(entry.queue().account()))
                         .filter(entry ->
                                 empty || !isEmpty(depths.get(entry.queue().id()))),
@@ -109,20 +111,32 @@ this.editors = editors.stream().collect(Collectors.toMap(QueueEditor::provider, 
     }
 
     CompletableFuture<QueueDetails> details(QueueReference reference) {
-Queue queue = catalog.find(reference);
-Entry entry = catalog.currentEntry(queue);
-MoveTask redrive = redrives.latest(queue, 1).stream().findFirst().orElse(null);
-List<TaskView> latestTasks = tasks.latest(queue, MAX_TASKS).stream().map(task -> TaskView.of(task, clocks.service().now())).toList();
-Depth cached = counts.latest().get(queue.id());
-return consumerGroups(queue).thenApply(groups -> QueueDetails.of(
-QueueView.of(entry, currentDepth(queue, groups, cached), counts), queue, apis.of(queue), clocks.now(queue.account()), groups, latestTasks, redrive));
-}
+        Queue queue = catalog.find(reference);
+        Entry entry = catalog.currentEntry(queue);
+        MoveTask redrive = redrives.latest(queue, 1).stream().findFirst().orElse(null);
+        List<TaskView> latestTasks = tasks.latest(queue, MAX_TASKS).stream()
+                .map(task -> TaskView.of(task, clocks.service().now()))
+                .toList();
+        Depth cached = counts.latest().get(queue.id());
+        return consumerGroups(queue)
+                .thenApply(groups -> QueueDetails.of(
+                        QueueView.of(entry, currentDepth(queue, groups, cached), counts),
+                        queue,
+                        apis.of(queue),
+                        clocks.now(queue.account()),
+                        groups,
+                        latestTasks,
+                        redrive));
+    }
 
-private CompletableFuture<List<ConsumerGroupView>> consumerGroups(Queue queue) {
-List<CompletableFuture<ConsumerGroupView>> groups = queue.allConsumerGroups().stream()
-.map(group -> counts.ofGroup(queue, group, COUNT_TIMEOUT).thenApply(counted -> ConsumerGroupView.of(displayName(queue, group), group, counted))).toList();
-return CompletableFuture.allOf(groups.toArray(CompletableFuture[]::new)).thenApply(done -> groups.stream().map(CompletableFuture::join).toList());
-}
+    private CompletableFuture<List<ConsumerGroupView>> consumerGroups(Queue queue) {
+        List<CompletableFuture<ConsumerGroupView>> groups = queue.allConsumerGroups().stream()
+                .map(group -> counts.ofGroup(queue, group, COUNT_TIMEOUT)
+                        .thenApply(counted -> ConsumerGroupView.of(displayName(queue, group), group, counted)))
+                .toList();
+        return CompletableFuture.allOf(groups.toArray(CompletableFuture[]::new))
+                .thenApply(done -> groups.stream().map(CompletableFuture::join).toList());
+    }
 
     private @Nullable String displayName(Queue queue, ConsumerGroup consumerGroup) {
         return apis.of(queue) instanceof ConsumerGroupActions actions && !consumerGroup.isDeadLetterGroup()
@@ -157,15 +171,12 @@ return CompletableFuture.allOf(groups.toArray(CompletableFuture[]::new)).thenApp
     }
 
     QueueView create(
-            QueueApi api,
-            @Nullable String account,
-            @Nullable String region,
-            Map<String, @Nullable Object> attributes) {
-QueueKey created = editor(api.provider()).create(apis.of(api.provider()).owner(account, region), attributes);
-catalog.refresh();
-Queue queue = catalog.find(new QueueReference(created.name(), api, created.account(), created.region()));
-return QueueView.of(catalog.currentEntry(queue), null, counts);
-}
+            QueueApi api, @Nullable String account, @Nullable String region, Map<String, @Nullable Object> attributes) {
+        QueueKey created = editor(api.provider()).create(apis.of(api.provider()).owner(account, region), attributes);
+        catalog.refresh();
+        Queue queue = catalog.find(new QueueReference(created.name(), api, created.account(), created.region()));
+        return QueueView.of(catalog.currentEntry(queue), null, counts);
+    }
 
     void change(QueueReference reference, Map<String, @Nullable Object> attributes) {
         Queue queue = catalog.findToChange(reference);
@@ -207,6 +218,6 @@ return QueueView.of(catalog.currentEntry(queue), null, counts);
     }
 
     private QueueEditor editor(Provider provider) {
-return Objects.requireNonNull(editors.get(provider));
-}
+        return Objects.requireNonNull(editors.get(provider));
+    }
 }

@@ -25,7 +25,8 @@ record ConsumerGroupView(
         @Nullable Integer maxReceiveCount,
         @JsonUnwrapped @Nullable MessageCounts counts) {
 
-    static ConsumerGroupView of(@Nullable String displayName, ConsumerGroup consumerGroup, @Nullable MessageCounts counts) {
+    static ConsumerGroupView of(
+            @Nullable String displayName, ConsumerGroup consumerGroup, @Nullable MessageCounts counts) {
         return new ConsumerGroupView(
                 consumerGroup.name(),
                 displayName,

@@ -36,7 +36,7 @@ public final class QueueCounts {
     private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final DepthCache depths;
-private final MessageService messages;
+    private final MessageService messages;
     private final MessageEventCounts events;
     private final Clocks clocks;
     private CompletableFuture<Map<Long, Depth>> running = CompletableFuture.completedFuture(Map.of());
@@ -46,9 +46,9 @@ private final MessageService messages;
 
     QueueCounts(DepthCache depths, MessageService messages, MessageEventCounts events, Clocks clocks) {
         this.depths = depths;
-this.messages = messages;
-this.events = events;
-this.clocks = clocks;
+        this.messages = messages;
+        this.events = events;
+        this.clocks = clocks;
     }
 
     /** The latest counts by queue ID. New queues may be missing. */
@@ -94,8 +94,10 @@ this.clocks = clocks;
     }
 
     /** Counts a consumer group's messages. After the timeout the result is null, and a later call gets the count. */
-    public CompletableFuture<@Nullable MessageCounts> ofGroup(Queue queue, ConsumerGroup consumerGroup, Duration timeout) {
-        CompletableFuture<@Nullable MessageCounts> count = messages.counts(queue, consumerGroup).thenApply(counted -> counted);
+    public CompletableFuture<@Nullable MessageCounts> ofGroup(
+            Queue queue, ConsumerGroup consumerGroup, Duration timeout) {
+        CompletableFuture<@Nullable MessageCounts> count =
+                messages.counts(queue, consumerGroup).thenApply(counted -> counted);
         return count.completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -16,13 +16,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A sort order of the queue list. Ties are sorted by name. */
 public enum QueueOrder {
-    @JsonProperty("name") NAME,
+    @JsonProperty("name")
+    NAME,
     /** By dead letters, then blocked message groups, then the age of the oldest message, then the backlog. */
-    @JsonProperty("worst") WORST,
-    @JsonProperty("visible") VISIBLE,
-    @JsonProperty("inFlight") IN_FLIGHT,
-    @JsonProperty("delayed") DELAYED,
-    @JsonProperty("oldest") OLDEST;
+    @JsonProperty("worst")
+    WORST,
+    @JsonProperty("visible")
+    VISIBLE,
+    @JsonProperty("inFlight")
+    IN_FLIGHT,
+    @JsonProperty("delayed")
+    DELAYED,
+    @JsonProperty("oldest")
+    OLDEST;
 
     /** Ages are compared in these steps. Exact ages would never tie, and busy queues would keep swapping rows. */
     private static final List<Duration> AGES =

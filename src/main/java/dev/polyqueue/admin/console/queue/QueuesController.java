@@ -29,8 +29,8 @@ class QueuesController {
     private final ConsoleQueueService queues;
 
     QueuesController(ConsoleQueueService queues) {
-this.queues = queues;
-}
+        this.queues = queues;
+    }
 
     /**
      * Lists the queues of all APIs. With many messages, the counts may be a few seconds old, or missing at first.
@@ -54,14 +54,14 @@ this.queues = queues;
             @RequestParam(defaultValue = "true") boolean empty,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "100") @Range(min = 1, max = 1_000) int limit) {
-return queues.list(search, api, account, sort, empty, after, limit);
-}
+        return queues.list(search, api, account, sort, empty, after, limit);
+    }
 
     /** Shows a queue with its settings. */
     @GetMapping("/{queue}")
     CompletableFuture<QueueDetails> showQueue(QueueReference reference) {
-return queues.details(reference);
-}
+        return queues.details(reference);
+    }
 
     /**
      * Creates a queue. The body has the format of a queue in a queue file ({@code docs/queues-from-a-file.md}), and is
@@ -79,8 +79,8 @@ return queues.details(reference);
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(required = false) @Nullable String region,
             @RequestBody Map<String, @Nullable Object> attributes) {
-return queues.create(api, account, region, attributes);
-}
+        return queues.create(api, account, region, attributes);
+    }
 
     /**
      * Changes the attributes and tags of a queue. The body has the format of a queue in a queue file
@@ -92,15 +92,15 @@ return queues.create(api, account, region, attributes);
     @PatchMapping("/{queue}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void changeQueue(QueueReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
-queues.change(reference, attributes);
-}
+        queues.change(reference, attributes);
+    }
 
     /** Deletes a queue with all its messages. */
     @DeleteMapping("/{queue}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void removeQueue(QueueReference reference) {
-queues.delete(reference);
-}
+        queues.delete(reference);
+    }
 
     /**
      * Deletes all messages of a queue.
@@ -110,8 +110,8 @@ queues.delete(reference);
     @PostMapping("/{queue}/purge")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void emptyQueue(QueueReference reference, @RequestParam(required = false) @Nullable String group) {
-queues.purge(reference, group);
-}
+        queues.purge(reference, group);
+    }
 
     /**
      * Returns dead letters to the queues that they came from. Runs in the background. {@code showQueue} reports the
@@ -120,13 +120,13 @@ queues.purge(reference, group);
     @PostMapping("/{queue}/redrive")
     @ResponseStatus(HttpStatus.CREATED)
     RedriveView startRedrive(QueueReference reference) {
-return queues.startRedrive(reference);
-}
+        return queues.startRedrive(reference);
+    }
 
     /** Stops the redrive if one is running. Messages that were moved stay moved. */
     @DeleteMapping("/{queue}/redrive")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void stopRedrive(QueueReference reference) {
-queues.stopRedrive(reference);
-}
+        queues.stopRedrive(reference);
+    }
 }

@@ -57,9 +57,8 @@ class MessageExportService {
     }
 
     private MessageExport.Source selected(Queue queue, ConsumerGroup consumerGroup, String keys) {
-        List<MessagePosition> positions = Stream.of(keys.split(","))
-                .map(MessageKeys::parse)
-                .toList();
+        List<MessagePosition> positions =
+                Stream.of(keys.split(",")).map(MessageKeys::parse).toList();
         return after -> {
             int next = after == null ? 0 : positions.indexOf(after) + 1;
             MessagePosition end = next + 1 < positions.size() ? positions.get(next) : null;

@@ -48,7 +48,8 @@ class MessageImportService {
     Imported importFile(Queue queue, byte[] file) {
         String[] lines = new String(file, StandardCharsets.UTF_8).split("\r?\n", MAX_LINES + 1);
         if (lines.length > MAX_LINES && !lines[MAX_LINES].isBlank()) {
-            throw new InvalidRequestException("A request can have at most " + MAX_LINES + " lines. Send the file in parts");
+            throw new InvalidRequestException(
+                    "A request can have at most " + MAX_LINES + " lines. Send the file in parts");
         }
         if (Stream.of(lines).allMatch(String::isBlank)) {
             throw new InvalidRequestException("There is no message in the file");
@@ -88,7 +89,9 @@ class MessageImportService {
                 if (!lines[i].isBlank()) {
                     try {
                         OutgoingMessage original = parse(lines[i]);
-                        original.fields().stream().filter(field -> !supported.contains(field)).forEach(leftOut::add);
+                        original.fields().stream()
+                                .filter(field -> !supported.contains(field))
+                                .forEach(leftOut::add);
                         OutgoingMessage message = original.only(supported);
                         sender.check(queue, message);
                         valid.add(new Line(i + 1, message));
@@ -117,7 +120,9 @@ class MessageImportService {
         }
 
         private void sendBatch(List<Line> batch) {
-            List<SendResult> results = sender.send(queue.key(), batch.stream().map(Line::message).toList()).join();
+            List<SendResult> results = sender.send(
+                            queue.key(), batch.stream().map(Line::message).toList())
+                    .join();
             for (int i = 0; i < results.size(); i++) {
                 String problem = results.get(i).problem();
                 if (problem == null) {
@@ -129,7 +134,10 @@ class MessageImportService {
         }
 
         private Imported result(@Nullable Integer stoppedAt) {
-            List<Refusal> first = refused.stream().sorted(Comparator.comparingInt(Refusal::line)).limit(MAX_REFUSALS).toList();
+            List<Refusal> first = refused.stream()
+                    .sorted(Comparator.comparingInt(Refusal::line))
+                    .limit(MAX_REFUSALS)
+                    .toList();
             return new Imported(sent, refused.size(), first, leftOut, stoppedAt);
         }
     }

@@ -30,7 +30,8 @@ class MessageReplaceService {
     private final MessageSender sender;
     private final BulkTaskService tasks;
 
-    MessageReplaceService(QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTaskService tasks) {
+    MessageReplaceService(
+            QueueCatalog catalog, MessageSearchService search, MessageSender sender, BulkTaskService tasks) {
         this.catalog = catalog;
         this.search = search;
         this.sender = sender;
@@ -38,11 +39,7 @@ class MessageReplaceService {
     }
 
     Replacement replace(
-            QueueReference reference,
-            String key,
-            @Nullable String group,
-            boolean toSource,
-            OutgoingMessage message) {
+            QueueReference reference, String key, @Nullable String group, boolean toSource, OutgoingMessage message) {
         MessagePosition position = MessageKeys.parse(key);
         Queue queue = catalog.findToChange(reference);
         ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
@@ -52,9 +49,7 @@ class MessageReplaceService {
                 .orElseThrow(() -> InvalidRequestException.conflict(
                         "Somebody has received, moved or deleted the message meanwhile, so nothing was sent"));
         QueueKey destination = toSource ? source(queue, chosen, original) : queue.key();
-        SendResult sent = sender.send(destination, List.of(message))
-                .join()
-                .get(0);
+        SendResult sent = sender.send(destination, List.of(message)).join().get(0);
         return new Replacement(
                 sent, destination.name(), sent.stored() ? delete(queue, chosen, position) : Original.KEPT);
     }

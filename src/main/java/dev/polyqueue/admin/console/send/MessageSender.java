@@ -68,14 +68,14 @@ class MessageSender {
         Set<Field> unsupported = message.fields();
         unsupported.removeAll(api.messageFields(queue));
         if (!unsupported.isEmpty()) {
-            throw new InvalidRequestException(
-                    "Messages of this queue have no " + name(unsupported.iterator().next())
-                            + ". Besides body and attributes, they can have "
-                            + String.join(
-                                    " and ",
-                                    api.messageFields(queue).stream()
-                                            .map(MessageSender::name)
-                                            .toList()));
+            throw new InvalidRequestException("Messages of this queue have no "
+                    + name(unsupported.iterator().next())
+                    + ". Besides body and attributes, they can have "
+                    + String.join(
+                            " and ",
+                            api.messageFields(queue).stream()
+                                    .map(MessageSender::name)
+                                    .toList()));
         }
         Set<@Nullable String> names = new HashSet<>();
         for (Attribute attribute : message.attributes()) {
@@ -104,6 +104,9 @@ class MessageSender {
             return new SendResult(id, null, false, "No consumer group has a filter that selects this message");
         }
         return new SendResult(
-                id, queue.id() == destination.id() ? MessageKeys.format(MessagePosition.of(message, sent)) : null, true, null);
+                id,
+                queue.id() == destination.id() ? MessageKeys.format(MessagePosition.of(message, sent)) : null,
+                true,
+                null);
     }
 }

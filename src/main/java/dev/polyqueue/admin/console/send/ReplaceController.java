@@ -24,8 +24,8 @@ class ReplaceController {
     private final MessageReplaceService replacer;
 
     ReplaceController(MessageReplaceService replacer) {
-this.replacer = replacer;
-}
+        this.replacer = replacer;
+    }
 
     /**
      * Replaces a message with a corrected one. Stores the new message and then deletes the original, so both exist if
@@ -44,6 +44,6 @@ this.replacer = replacer;
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(defaultValue = "false") boolean toSource,
             @RequestBody OutgoingMessage message) {
-return replacer.replace(reference, key, group, toSource, message);
-}
+        return replacer.replace(reference, key, group, toSource, message);
+    }
 }

@@ -12,12 +12,16 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 record Replacement(@JsonUnwrapped SendResult sent, String queue, Original original) {
 
     enum Original {
-        @JsonProperty("deleted") DELETED,
+        @JsonProperty("deleted")
+        DELETED,
         /** It was kept because the new message was not stored. */
-        @JsonProperty("kept") KEPT,
+        @JsonProperty("kept")
+        KEPT,
         /** It was received, moved or deleted just before it was to be deleted here. */
-        @JsonProperty("changed") CHANGED,
+        @JsonProperty("changed")
+        CHANGED,
         /** The database did not respond to the deletion. */
-        @JsonProperty("unknown") UNKNOWN
+        @JsonProperty("unknown")
+        UNKNOWN
     }
 }

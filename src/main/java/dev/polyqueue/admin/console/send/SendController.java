@@ -35,9 +35,7 @@ class SendController {
      */
     @PostMapping("/messages")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<SendResult> sendMessage(
-            QueueReference reference,
-            @RequestBody OutgoingMessage message) {
+    CompletableFuture<SendResult> sendMessage(QueueReference reference, @RequestBody OutgoingMessage message) {
         return sender.send(catalog.findToChange(reference).key(), List.of(message))
                 .thenApply(sent -> sent.get(0));
     }

@@ -42,18 +42,19 @@ class TransferController {
 
     private final QueueCatalog catalog;
     private final MessageExportService exports;
-private final MessageImportService imports;
+    private final MessageImportService imports;
     private final ApiNames apis;
     private final MemoryBudget budget;
 
     TransferController(
             QueueCatalog catalog,
-            MessageExportService exports, MessageImportService imports,
+            MessageExportService exports,
+            MessageImportService imports,
             ApiNames apis,
             MemoryBudget budget) {
         this.catalog = catalog;
         this.exports = exports;
-this.imports = imports;
+        this.imports = imports;
         this.apis = apis;
         this.budget = budget;
     }
@@ -77,7 +78,7 @@ this.imports = imports;
             throws IOException {
         Queue queue = catalog.find(reference);
         MessageExport export = exports.export(queue, group, parameters, messages);
-Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(OverloadedException::new);
+        Reservation memory = budget.tryReserveForRequest(EXPORT_BYTES).orElseThrow(OverloadedException::new);
         response.setContentType(LINES);
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,

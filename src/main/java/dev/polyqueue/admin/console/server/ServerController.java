@@ -14,12 +14,12 @@ class ServerController {
     private final ServerStatusService status;
 
     ServerController(ServerStatusService status) {
-this.status = status;
-}
+        this.status = status;
+    }
 
     /** Shows the state of the server and its database. */
     @GetMapping("/_polyqueue/server")
     ServerView showServer() {
-return status.status();
-}
+        return status.status();
+    }
 }

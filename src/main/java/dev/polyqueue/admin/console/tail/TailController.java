@@ -21,8 +21,8 @@ class TailController {
     private final TailService tail;
 
     TailController(TailService tail) {
-this.tail = tail;
-}
+        this.tail = tail;
+    }
 
     /**
      * Lists events of messages and requests, merged by their numbers. Needs the test tools. Includes entries from
@@ -48,8 +48,8 @@ this.tail = tail;
             @RequestParam(required = false) @Nullable Long before,
             @RequestParam(defaultValue = "newest") TailOrder order,
             @RequestParam(defaultValue = "200") @Range(min = 1, max = 500) int limit) {
-return tail.list(parameters, account, after, before, order, limit);
-}
+        return tail.list(parameters, account, after, before, order, limit);
+    }
 
     /**
      * Shows a message of the tail with its whole body, whether or not it is still in a queue. Needs the test tools.
@@ -59,6 +59,6 @@ return tail.list(parameters, account, after, before, order, limit);
      */
     @GetMapping("/message")
     PastMessage showPastMessage(@RequestParam String id, @RequestParam String account) {
-return tail.pastMessage(id, account);
-}
+        return tail.pastMessage(id, account);
+    }
 }

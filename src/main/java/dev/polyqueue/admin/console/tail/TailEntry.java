@@ -46,7 +46,8 @@ record TailEntry(
                 event.messageId(),
                 excerpt != null
                         ? excerpt
-                        : MessageView.truncate(Objects.requireNonNullElse(event.decodedBody(), text), MessageView.PREVIEW_LENGTH),
+                        : MessageView.truncate(
+                                Objects.requireNonNullElse(event.decodedBody(), text), MessageView.PREVIEW_LENGTH),
                 filter.fields().isEmpty() ? null : MessageView.fields(body, filter.fields()));
     }
 }

@@ -94,7 +94,8 @@ record TailFilter(
                         event -> PROBLEMS.contains(event.type()),
                         request -> request.outcome() != Outcome.SUCCEEDED || request.fault() != null);
             default ->
-                throw new InvalidRequestException("show must be all, events, departures, requests or problems, not " + kind);
+                throw new InvalidRequestException(
+                        "show must be all, events, departures, requests or problems, not " + kind);
         };
     }
 

@@ -74,7 +74,8 @@ class TailService {
      *
      * @param last the last number that was read; null if nothing is left to read
      */
-    private record Selection(List<TailEntry> entries, @Nullable Long last) {}
+    private record Selection(
+            List<TailEntry> entries, @Nullable Long last) {}
 
     /** @param until the highest number to read */
     private record Scan(TailFilter filter, long until, boolean newestFirst, int limit) {
@@ -136,7 +137,8 @@ class TailService {
 
     private MessageHistory history() {
         return history.getIfAvailable(() -> {
-            throw InvalidRequestException.notFound("The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true");
+            throw InvalidRequestException.notFound(
+                    "The test tools are off. To turn them on, set POLYQUEUE_TEST_TOOLS=true");
         });
     }
 }

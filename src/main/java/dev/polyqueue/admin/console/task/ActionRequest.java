@@ -12,8 +12,11 @@ import java.util.List;
  * @param messages the keys of 1 to 1,000 messages
  */
 record ActionRequest(
-        @NotNull(message = "must be delete, release or redrive") MessageAction action,
-        @NotNull(message = ActionRequest.KEY_COUNT) @Size(min = 1, max = 1_000, message = ActionRequest.KEY_COUNT) List<@NotNull String> messages) {
+        @NotNull(message = "must be delete, release or redrive")
+        MessageAction action,
+
+        @NotNull(message = ActionRequest.KEY_COUNT) @Size(min = 1, max = 1_000, message = ActionRequest.KEY_COUNT)
+        List<@NotNull String> messages) {
 
     private static final String KEY_COUNT = "must contain the keys of 1 to 1000 messages";
 }

@@ -30,8 +30,8 @@ class BulkController {
     private final ConsoleTaskService tasks;
 
     BulkController(ConsoleTaskService tasks) {
-this.tasks = tasks;
-}
+        this.tasks = tasks;
+    }
 
     /**
      * Deletes, releases or redrives some messages. Messages that were received, moved or deleted since
@@ -45,8 +45,8 @@ this.tasks = tasks;
             QueueReference reference,
             @RequestParam(required = false) @Nullable String group,
             @RequestBody @Valid ActionRequest request) {
-return tasks.apply(reference, group, request);
-}
+        return tasks.apply(reference, group, request);
+    }
 
     /**
      * Deletes, releases or redrives all messages that match. Selects the messages, and then changes them in the
@@ -62,8 +62,8 @@ return tasks.apply(reference, group, request);
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
             @RequestBody @Valid TaskRequest request) {
-return tasks.create(reference, parameters, group, request);
-}
+        return tasks.create(reference, parameters, group, request);
+    }
 
     /**
      * Shows the progress of a task.
@@ -72,8 +72,8 @@ return tasks.create(reference, parameters, group, request);
      */
     @GetMapping("/tasks/{task}")
     TaskView showTask(QueueReference reference, @PathVariable("task") String id) {
-return tasks.show(reference, id);
-}
+        return tasks.show(reference, id);
+    }
 
     /**
      * Starts a task that was created with {@code start} false.
@@ -85,9 +85,10 @@ return tasks.show(reference, id);
     TaskView startTask(
             QueueReference reference,
             @PathVariable("task") String id,
-            @RequestParam(required = false) @Range(min = 1, max = TaskRequest.MAX_PER_SECOND) @Nullable Integer perSecond) {
-return tasks.start(reference, id, perSecond);
-}
+            @RequestParam(required = false) @Range(min = 1, max = TaskRequest.MAX_PER_SECOND) @Nullable
+                    Integer perSecond) {
+        return tasks.start(reference, id, perSecond);
+    }
 
     /**
      * Stops a task. Messages that it has already changed stay changed.
@@ -97,6 +98,6 @@ return tasks.start(reference, id, perSecond);
     @DeleteMapping("/tasks/{task}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void stopTask(QueueReference reference, @PathVariable("task") String id) {
-tasks.stop(reference, id);
-}
+        tasks.stop(reference, id);
+    }
 }

@@ -31,7 +31,8 @@ class ConsoleTaskService {
     private final Clocks clocks;
     private final ApiNames apis;
 
-    ConsoleTaskService(QueueCatalog catalog, BulkTaskService tasks, TaskMessageSelector selector, Clocks clocks, ApiNames apis) {
+    ConsoleTaskService(
+            QueueCatalog catalog, BulkTaskService tasks, TaskMessageSelector selector, Clocks clocks, ApiNames apis) {
         this.catalog = catalog;
         this.tasks = tasks;
         this.selector = selector;
@@ -39,23 +40,19 @@ class ConsoleTaskService {
         this.apis = apis;
     }
 
-    BulkResult apply(
-            QueueReference reference,
-            @Nullable String group,
-            ActionRequest request) {
-        List<MessagePosition> positions = request.messages().stream()
-                .map(MessageKeys::parse)
-                .distinct()
-                .toList();
+    BulkResult apply(QueueReference reference, @Nullable String group, ActionRequest request) {
+        List<MessagePosition> positions =
+                request.messages().stream().map(MessageKeys::parse).distinct().toList();
         Queue queue = catalog.findToChange(reference);
-        return tasks.apply(queue, QueueCatalog.consumerGroup(queue, group), request.action().toBulkAction(), positions);
+        return tasks.apply(
+                queue,
+                QueueCatalog.consumerGroup(queue, group),
+                request.action().toBulkAction(),
+                positions);
     }
 
     TaskView create(
-            QueueReference reference,
-            Map<String, String> parameters,
-            @Nullable String group,
-            TaskRequest request) {
+            QueueReference reference, Map<String, String> parameters, @Nullable String group, TaskRequest request) {
         Queue queue = catalog.findToChange(reference);
         MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
         ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
@@ -68,10 +65,7 @@ class ConsoleTaskService {
         return view(find(catalog.find(reference), id));
     }
 
-    TaskView start(
-            QueueReference reference,
-            String id,
-            @Nullable Integer perSecond) {
+    TaskView start(QueueReference reference, String id, @Nullable Integer perSecond) {
         Queue queue = catalog.findToChange(reference);
         BulkTask task = find(queue, id);
         if (!tasks.start(id, perSecond)) {

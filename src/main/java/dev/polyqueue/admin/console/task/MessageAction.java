@@ -5,9 +5,12 @@ import dev.polyqueue.engine.bulk.BulkAction;
 
 /** The values of the field {@code action}. */
 enum MessageAction {
-    @JsonProperty("delete") DELETE,
-    @JsonProperty("release") RELEASE,
-    @JsonProperty("redrive") REDRIVE;
+    @JsonProperty("delete")
+    DELETE,
+    @JsonProperty("release")
+    RELEASE,
+    @JsonProperty("redrive")
+    REDRIVE;
 
     static MessageAction of(BulkAction action) {
         return valueOf(action.name());

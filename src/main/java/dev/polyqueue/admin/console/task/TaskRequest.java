@@ -12,8 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param start whether to start as soon as all messages are selected. By default, true
  */
 record TaskRequest(
-        @NotNull(message = "must be delete, release or redrive") MessageAction action,
-        @Range(min = 1, max = TaskRequest.MAX_PER_SECOND) @Nullable Integer perSecond,
+        @NotNull(message = "must be delete, release or redrive")
+        MessageAction action,
+
+        @Range(min = 1, max = TaskRequest.MAX_PER_SECOND) @Nullable
+        Integer perSecond,
+
         @Nullable Boolean start) {
 
     static final int MAX_PER_SECOND = 1_000_000;

@@ -50,8 +50,7 @@ class ConsoleTopicService {
         this.history = history;
     }
 
-    CompletableFuture<TopicList> list(
-            String search, @Nullable String account) {
+    CompletableFuture<TopicList> list(String search, @Nullable String account) {
         List<Topic> found = topics.search(AccountFilter.of(account, apis).names(), search, MAX_LISTED);
         return topics.messageCounts(found)
                 .thenApply(waiting -> new TopicList(found.stream()
@@ -119,18 +118,17 @@ class ConsoleTopicService {
     }
 
     private Topic find(TopicReference reference) {
-Provider provider = Objects.requireNonNullElse(reference.api(), TopicApi.SNS).provider();
-Account owner = apis.of(provider).owner(reference.account(), reference.region());
-return topics.find(new TopicKey(provider, owner.id(), owner.region(), reference.topic())).orElseThrow(() -> InvalidRequestException.notFound("There is no topic " + reference.topic()));
-}
+        Provider provider =
+                Objects.requireNonNullElse(reference.api(), TopicApi.SNS).provider();
+        Account owner = apis.of(provider).owner(reference.account(), reference.region());
+        return topics.find(new TopicKey(provider, owner.id(), owner.region(), reference.topic()))
+                .orElseThrow(() -> InvalidRequestException.notFound("There is no topic " + reference.topic()));
+    }
 
     TopicView create(
-            TopicApi api,
-            @Nullable String account,
-            @Nullable String region,
-            Map<String, @Nullable Object> attributes) {
+            TopicApi api, @Nullable String account, @Nullable String region, Map<String, @Nullable Object> attributes) {
         Account owner = apis.of(api.provider()).owner(account, region);
-TopicKey key = topicApis.of(api.provider()).createTopic(owner, attributes);
+        TopicKey key = topicApis.of(api.provider()).createTopic(owner, attributes);
         return view(find(new TopicReference(key.name(), api, key.account(), key.region())), 0);
     }
 
@@ -143,10 +141,7 @@ TopicKey key = topicApis.of(api.provider()).createTopic(owner, attributes);
         topicApis.of(topic).subscribe(topic, attributes);
     }
 
-    void changeSubscription(
-            TopicReference reference,
-            String subscription,
-            Map<String, @Nullable Object> attributes) {
+    void changeSubscription(TopicReference reference, String subscription, Map<String, @Nullable Object> attributes) {
         Topic topic = find(reference);
         topicApis.of(topic).change(topic, find(topic, subscription), attributes);
     }

@@ -33,8 +33,8 @@ public class TopicApis {
     }
 
     public TopicActions of(Topic topic) {
-return of(topic.key().provider());
-}
+        return of(topic.key().provider());
+    }
 
     /** Why the latest push from this server failed; empty if it succeeded. */
     public Optional<Failure> latestFailure(Topic topic, Subscription subscription) {

@@ -27,8 +27,8 @@ class TopicsController {
     private final ConsoleTopicService topics;
 
     TopicsController(ConsoleTopicService topics) {
-this.topics = topics;
-}
+        this.topics = topics;
+    }
 
     /**
      * Lists topics by name.
@@ -39,14 +39,14 @@ this.topics = topics;
     @GetMapping
     CompletableFuture<TopicList> listTopics(
             @RequestParam(defaultValue = "") String search, @RequestParam(required = false) @Nullable String account) {
-return topics.list(search, account);
-}
+        return topics.list(search, account);
+    }
 
     /** Shows a topic with its subscriptions, and why pushes to them fail. */
     @GetMapping("/{topic}")
     CompletableFuture<TopicDetails> showTopic(TopicReference reference) {
-return topics.details(reference);
-}
+        return topics.details(reference);
+    }
 
     /**
      * Creates a topic. The body has the format of a topic in a queue file, without subscriptions, and is checked by the
@@ -64,15 +64,15 @@ return topics.details(reference);
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(required = false) @Nullable String region,
             @RequestBody Map<String, @Nullable Object> attributes) {
-return topics.create(api, account, region, attributes);
-}
+        return topics.create(api, account, region, attributes);
+    }
 
     /** Deletes a topic with its subscriptions. */
     @DeleteMapping("/{topic}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void removeTopic(TopicReference reference) {
-topics.delete(reference);
-}
+        topics.delete(reference);
+    }
 
     /**
      * Subscribes a queue or an HTTP endpoint. The body has the format of a subscription in a queue file, and is checked
@@ -83,8 +83,8 @@ topics.delete(reference);
     @PostMapping("/{topic}/subscriptions")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void addSubscription(TopicReference reference, @RequestBody Map<String, @Nullable Object> attributes) {
-topics.subscribe(reference, attributes);
-}
+        topics.subscribe(reference, attributes);
+    }
 
     /**
      * Changes the filter, the retries or the dead-letter queue of a subscription.
@@ -97,15 +97,15 @@ topics.subscribe(reference, attributes);
             TopicReference reference,
             @PathVariable String subscription,
             @RequestBody Map<String, @Nullable Object> attributes) {
-topics.changeSubscription(reference, subscription, attributes);
-}
+        topics.changeSubscription(reference, subscription, attributes);
+    }
 
     /** Confirms a subscription on behalf of its endpoint. Changes nothing unless it is pending. */
     @PostMapping("/{topic}/subscriptions/{subscription}/confirmation")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void confirmPendingSubscription(TopicReference reference, @PathVariable String subscription) {
-topics.confirmSubscription(reference, subscription);
-}
+        topics.confirmSubscription(reference, subscription);
+    }
 
     /**
      * Shows which of the latest messages a subscription got, and why it did not get the others. Covers only the
@@ -113,13 +113,13 @@ topics.confirmSubscription(reference, subscription);
      */
     @GetMapping("/{topic}/subscriptions/{subscription}/events")
     SubscriptionEvents listSubscriptionEvents(TopicReference reference, @PathVariable String subscription) {
-return topics.subscriptionEvents(reference, subscription);
-}
+        return topics.subscriptionEvents(reference, subscription);
+    }
 
     /** Deletes a subscription with its undelivered messages. */
     @DeleteMapping("/{topic}/subscriptions/{subscription}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void removeSubscription(TopicReference reference, @PathVariable String subscription) {
-topics.unsubscribe(reference, subscription);
-}
+        topics.unsubscribe(reference, subscription);
+    }
 }

@@ -56,7 +56,9 @@ class ClockController {
      * @param by how far to move the clock, such as {@code 90s}, {@code 15m}, {@code 14d} or {@code PT15M}. A plain
      *     number means seconds
      */
-    record Advance(@NotNull(message = "is required, as in \\{\"by\": \"15m\"\\}") String by) {}
+    record Advance(
+            @NotNull(message = "is required, as in \\{\"by\": \"15m\"\\}")
+            String by) {}
 
     /**
      * The result of advancing the clock.
@@ -87,9 +89,8 @@ class ClockController {
      * were attempted at their due times.
      */
     @PostMapping("/advance")
-    CompletableFuture<Advanced> advanceClock(
-            TestAccounts accounts, @RequestBody @Valid Advance request) {
-Duration by = distance(request.by);
+    CompletableFuture<Advanced> advanceClock(TestAccounts accounts, @RequestBody @Valid Advance request) {
+        Duration by = distance(request.by);
         List<CompletableFuture<Due>> advances = accounts.names().stream()
                 .map(account -> time.advance(account, by))
                 .toList();

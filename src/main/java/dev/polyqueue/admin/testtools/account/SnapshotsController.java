@@ -83,7 +83,13 @@ class SnapshotsController implements AccountState {
      */
     @PostMapping("/{name}")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<Snapshot> keepSnapshot(TestAccounts owners, @PathVariable @Pattern(regexp = "[A-Za-z0-9._-]{1,80}", message = "must have 1 to 80 letters, digits, dots, hyphens and underscores") String name) {
+    CompletableFuture<Snapshot> keepSnapshot(
+            TestAccounts owners,
+            @PathVariable
+                    @Pattern(
+                            regexp = "[A-Za-z0-9._-]{1,80}",
+                            message = "must have 1 to 80 letters, digits, dots, hyphens and underscores")
+                    String name) {
         return CompletableFuture.supplyAsync(
                 () -> owners.names().stream()
                         .map(account -> {

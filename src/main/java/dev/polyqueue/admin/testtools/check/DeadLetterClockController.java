@@ -48,7 +48,13 @@ class DeadLetterClockController {
      *     because frameworks collect deletions for up to a second
      */
     record UntilDeadLettered(
-            @NotNull(message = "is required, as in \\{\"queue\": \"orders\"\\}") @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) String queue, @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable String consumerGroup,
+            @NotNull(message = "is required, as in \\{\"queue\": \"orders\"\\}")
+            @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG)
+            String queue,
+
+            @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable
+            String consumerGroup,
+
             @JsonProperty("wait") @Nullable String maxWait,
             @Nullable String processingTime) {}
 
@@ -72,15 +78,20 @@ class DeadLetterClockController {
     @ApiResponse(
             responseCode = "408",
             description = "Nobody has received the message in time",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "409",
             description = "The message was deleted, or the queue has no dead-letter queue",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     CompletableFuture<DeadLettered> advanceUntilDeadLettered(
-            TestAccounts accounts,
-            @RequestBody @Valid UntilDeadLettered request) {
-return clock.advance(
+            TestAccounts accounts, @RequestBody @Valid UntilDeadLettered request) {
+        return clock.advance(
                         accounts.names(),
                         SourceFilter.ofQueue(request.queue, request.consumerGroup, null),
                         Durations.wait(Objects.requireNonNullElse(request.maxWait, "10s")),

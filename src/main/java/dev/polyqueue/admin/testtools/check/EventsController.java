@@ -91,16 +91,23 @@ class EventsController {
     @ApiResponse(
             responseCode = "408",
             description = "Fewer events than expected",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "409",
             description = "More events than expected, or the check could not have failed",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     CompletableFuture<Events> findEvents(
             TestAccounts accounts,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable Long after,
-            @RequestParam(required = false) @Min(value = 1, message = ExpectedCount.AT_LEAST_ONE) @Nullable Integer atLeast,
+            @RequestParam(required = false) @Min(value = 1, message = ExpectedCount.AT_LEAST_ONE) @Nullable
+                    Integer atLeast,
             @RequestParam(required = false) @Min(0) @Nullable Integer exactly,
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {

@@ -83,9 +83,7 @@ class FaultsController {
      */
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
-    FaultView addFault(
-            TestAccounts accounts,
-            @RequestBody @Valid FaultRequest request) {
+    FaultView addFault(TestAccounts accounts, @RequestBody @Valid FaultRequest request) {
         Fault fault = request.toFault(accounts.names(), apis, history.lastNumber());
         faults.add(fault);
         return FaultView.of(fault);
@@ -115,15 +113,24 @@ class FaultsController {
     @ApiResponse(
             responseCode = "404",
             description = "There is no such fault",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "408",
             description = "Fewer hits than expected",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     CompletableFuture<FaultView> getFault(
             TestAccounts accounts,
             @PathVariable("id") String id,
-            @RequestParam(required = false) @Min(value = 1, message = "must be at least 1, or the check cannot fail") @Nullable Integer hits,
+            @RequestParam(required = false)
+                    @Min(value = 1, message = "must be at least 1, or the check cannot fail")
+                    @Nullable
+                    Integer hits,
             @RequestParam(defaultValue = "0s") String wait) {
         Duration maxWait = Durations.wait(wait);
         int expected = hits != null ? hits : maxWait.isZero() ? 0 : 1;
@@ -141,7 +148,10 @@ class FaultsController {
     @ApiResponse(
             responseCode = "409",
             description = "A fault has hit nothing",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     CompletableFuture<Void> verifyFaults(TestAccounts accounts) {
         return checks.verify(accounts.names());
     }

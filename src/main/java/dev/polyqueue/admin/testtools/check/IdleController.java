@@ -110,11 +110,17 @@ class IdleController {
     @ApiResponse(
             responseCode = "408",
             description = "Messages are left, and the text says where they are",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = NotIdle.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = NotIdle.class)))
     @ApiResponse(
             responseCode = "409",
             description = "There is no such queue, or the application uses another account",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     CompletableFuture<ResponseEntity<?>> awaitIdle(
             TestAccounts accounts,
             @PathVariable("queue") String name,
@@ -126,7 +132,7 @@ class IdleController {
         SourceFilter filter = SourceFilter.ofQueue(name, consumerGroup, region);
         Duration maxWait = Durations.wait(wait);
         String server = Reports.serverUrl(request);
-String path = request.getServletPath();
+        String path = request.getServletPath();
         AtomicReference<Left> left = new AtomicReference<>();
         return finder.require(owners, filter, 409)
                 .thenCompose(sources -> waits.untilQueried(

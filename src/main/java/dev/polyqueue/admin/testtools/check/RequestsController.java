@@ -68,16 +68,23 @@ class RequestsController {
     @ApiResponse(
             responseCode = "408",
             description = "Fewer requests than expected",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "409",
             description = "More requests than expected, or the check could not have failed",
-            content = @Content(mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE, schema = @Schema(implementation = Problem.class)))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
     CompletableFuture<Requests> findRequests(
             TestAccounts accounts,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable Long after,
-            @RequestParam(required = false) @Min(value = 1, message = ExpectedCount.AT_LEAST_ONE) @Nullable Integer atLeast,
+            @RequestParam(required = false) @Min(value = 1, message = ExpectedCount.AT_LEAST_ONE) @Nullable
+                    Integer atLeast,
             @RequestParam(required = false) @Min(0) @Nullable Integer exactly,
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {

@@ -47,22 +47,40 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FaultRequest(
         @Nullable String action,
-        @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable String queue, @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable String topic,
+
+        @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable
+        String queue,
+
+        @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable
+        String topic,
+
         @Schema(types = {"string", "boolean"}) @Nullable Object error,
-        @Min(value = 1, message = "must be at least 1") @Nullable Integer entries,
+
+        @Min(value = 1, message = "must be at least 1") @Nullable
+        Integer entries,
+
         @Nullable String delay,
         @Nullable Drop drop,
         @Nullable Boolean duplicate,
         @Nullable Boolean reorder,
-        @Min(value = 1, message = "must be at least 1") @Nullable Integer times,
-        @DecimalMin(value = "0", inclusive = false, message = "must be above 0") @DecimalMax(value = "1", message = "must be at most 1") @Nullable Double probability,
+
+        @Min(value = 1, message = "must be at least 1") @Nullable
+        Integer times,
+
+        @DecimalMin(value = "0", inclusive = false, message = "must be above 0")
+        @DecimalMax(value = "1", message = "must be at most 1")
+        @Nullable
+        Double probability,
+
         @Nullable Long seed,
         @Nullable String expiresIn) {
 
     /** When the connection is dropped: before the request has any effect, or after it is committed. */
     public enum Drop {
-        @JsonProperty("before") BEFORE,
-        @JsonProperty("after-commit") AFTER_COMMIT
+        @JsonProperty("before")
+        BEFORE,
+        @JsonProperty("after-commit")
+        AFTER_COMMIT
     }
 
     static final Duration MAX_DELAY = Duration.ofMinutes(10);
@@ -150,11 +168,15 @@ public record FaultRequest(
         if (error != null && errorCode() == null && !Boolean.TRUE.equals(error)) {
             throw new InvalidRequestException("error must be true or the code of an error, not " + error);
         }
-        if (entries != null && error == null) { throw new InvalidRequestException("entries needs an error, with which these entries fail"); }
+        if (entries != null && error == null) {
+            throw new InvalidRequestException("entries needs an error, with which these entries fail");
+        }
     }
 
     private void checkCount() {
-        if (times != null && probability != null) { throw new InvalidRequestException("Use either times or probability, not both"); }
+        if (times != null && probability != null) {
+            throw new InvalidRequestException("Use either times or probability, not both");
+        }
         if ((probability == null) != (seed == null)) {
             throw new InvalidRequestException(
                     "probability and seed belong together. The seed is any number, and with the same one the"

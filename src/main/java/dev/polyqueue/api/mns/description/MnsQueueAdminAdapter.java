@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 
 /** Adapts MNS for the test tools and the console. */
 @Component
-class MnsQueueAdminAdapter extends QueueAdminAdapter  {
+class MnsQueueAdminAdapter extends QueueAdminAdapter {
 
     private static final Map<String, String> BATCH_ACTIONS = Map.of(
             "SendMessage", "BatchSendMessage",
@@ -43,11 +43,10 @@ class MnsQueueAdminAdapter extends QueueAdminAdapter  {
     /** The errors that a test can inject. */
     private static final Map<String, ErrorCode> FAULTS =
             Stream.of(ErrorCode.values()).collect(Collectors.toUnmodifiableMap(ErrorCode::code, Function.identity()));
+
     private final RequestReader requests;
 
-    MnsQueueAdminAdapter(
-            MnsSettings settings,
-            RequestReader requests) {
+    MnsQueueAdminAdapter(MnsSettings settings, RequestReader requests) {
         super(new Account(Provider.ALIBABA, settings.account(), settings.region()));
         this.requests = requests;
     }

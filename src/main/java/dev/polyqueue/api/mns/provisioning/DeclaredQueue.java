@@ -43,7 +43,10 @@ record DeclaredQueue(
         Location location,
         Location policyLocation,
         QueueKey key,
-        QueueAttributes attributes, @Nullable QueueType type, @Nullable DlqPolicy policy, @Nullable Map<String, String> tags,
+        QueueAttributes attributes,
+        @Nullable QueueType type,
+        @Nullable DlqPolicy policy,
+        @Nullable Map<String, String> tags,
         Map<String, UnaryOperator<QueueDefinition>> changesByKey)
         implements Declared {
 
@@ -56,12 +59,14 @@ record DeclaredQueue(
             .toList();
 
     /** Reads a complete queue. Returns null if it is invalid, or if its account is skipped. */
-    static @Nullable DeclaredQueue read(Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
+    static @Nullable DeclaredQueue read(
+            Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
         SectionReader<QueueAttributes> reader = reader(value, requests, problems);
         int before = problems.count();
         String name = reader.name(Names::checkQueue);
         String account = reader.account(settings, accounts);
-        QueueKey key = new QueueKey(Provider.ALIBABA, account == null ? "" : account, reader.region(settings), name == null ? "" : name);
+        QueueKey key = new QueueKey(
+                Provider.ALIBABA, account == null ? "" : account, reader.region(settings), name == null ? "" : name);
         DeclaredQueue queue = readAttributes(reader, key);
         if (queue == null || name == null || account == null || problems.count() > before) {
             return null;
@@ -76,7 +81,8 @@ record DeclaredQueue(
     }
 
     private static SectionReader<QueueAttributes> reader(Value value, RequestReader requests, Problems problems) {
-        return new SectionReader<>(new Section(value, "an MNS queue", KEYS, problems), QueueAttributes.class, requests, problems);
+        return new SectionReader<>(
+                new Section(value, "an MNS queue", KEYS, problems), QueueAttributes.class, requests, problems);
     }
 
     private static @Nullable DeclaredQueue readAttributes(SectionReader<QueueAttributes> reader, QueueKey key) {
@@ -97,7 +103,17 @@ record DeclaredQueue(
         QueueType type = typeText == null
                 ? null
                 : problems.check(section.location(QueueType.NAME), MnsException.class, () -> QueueType.parse(typeText));
-        return problems.count() > before ? null : new DeclaredQueue(section.location(), section.location(DlqPolicy.NAME), key, reader.read(), type, policy, tags, changesByKey);
+        return problems.count() > before
+                ? null
+                : new DeclaredQueue(
+                        section.location(),
+                        section.location(DlqPolicy.NAME),
+                        key,
+                        reader.read(),
+                        type,
+                        policy,
+                        tags,
+                        changesByKey);
     }
 
     private static @Nullable DlqPolicy policy(Section queue, Problems problems) {

@@ -74,8 +74,7 @@ record DeclaredSubscription(
     }
 
     /** Returns null if the subscription is invalid. */
-    static @Nullable DeclaredSubscription read(
-            Value value, TopicKey topic, RequestReader requests, Problems problems) {
+    static @Nullable DeclaredSubscription read(Value value, TopicKey topic, RequestReader requests, Problems problems) {
         Section section = new Section(value, "an MNS subscription", KEYS, problems);
         SectionReader<SubscribeRequest> reader =
                 new SectionReader<>(section, SubscribeRequest.class, requests, problems);
@@ -107,12 +106,14 @@ record DeclaredSubscription(
      *
      * @param policy null to keep the present one
      */
-    record Changes(SubscriptionAttributes attributes, @Nullable SubscriptionDlqPolicy policy) {}
+    record Changes(
+            SubscriptionAttributes attributes, @Nullable SubscriptionDlqPolicy policy) {}
 
     /** Returns null if an attribute is invalid. */
     static @Nullable Changes readChanges(Value value, RequestReader requests, Problems problems) {
         Section section = new Section(value, "an MNS subscription", KEYS, problems);
-        SectionReader<SubscriptionAttributes> reader = new SectionReader<>(section, SubscriptionAttributes.class, requests, problems);
+        SectionReader<SubscriptionAttributes> reader =
+                new SectionReader<>(section, SubscriptionAttributes.class, requests, problems);
         SubscriptionAttributes attributes = problems.check(section.location(), MnsException.class, () -> reader.read());
         SubscriptionDlqPolicy policy = readPolicy(section, problems);
         return attributes == null ? null : new Changes(attributes, policy);

@@ -42,9 +42,7 @@ record DeclaredTopic(
     private static final String TAGS = "tags";
     static final String SUBSCRIPTIONS = "subscriptions";
     private static final List<String> KEYS = Stream.of(
-                    SectionReader.OWN_KEYS,
-                    XmlBinder.elementNames(TopicAttributes.class),
-                    List.of(TAGS, SUBSCRIPTIONS))
+                    SectionReader.OWN_KEYS, XmlBinder.elementNames(TopicAttributes.class), List.of(TAGS, SUBSCRIPTIONS))
             .flatMap(List::stream)
             .toList();
 
@@ -52,8 +50,7 @@ record DeclaredTopic(
     static @Nullable DeclaredTopic read(
             Value value, MnsSettings settings, AccountMapping accounts, RequestReader requests, Problems problems) {
         Section section = new Section(value, "an MNS topic", KEYS, problems);
-        SectionReader<TopicAttributes> reader =
-                new SectionReader<>(section, TopicAttributes.class, requests, problems);
+        SectionReader<TopicAttributes> reader = new SectionReader<>(section, TopicAttributes.class, requests, problems);
         int before = problems.count();
         Map<String, UnaryOperator<TopicDefinition>> changesByKey = reader.readEach(Map.of(), only -> only::applyTo);
         Map<String, String> tags = section.texts(TAGS);
@@ -65,10 +62,7 @@ record DeclaredTopic(
         String name = reader.name(Names::checkTopic);
         String account = reader.account(settings, accounts);
         TopicKey key = new TopicKey(
-                Provider.ALIBABA,
-                account == null ? "" : account,
-                reader.region(settings),
-                name == null ? "" : name);
+                Provider.ALIBABA, account == null ? "" : account, reader.region(settings), name == null ? "" : name);
         List<DeclaredSubscription> declared = DeclaredSubscription.readAll(subscriptions, key, requests, problems);
         return problems.count() > before || name == null || account == null
                 ? null
@@ -82,8 +76,8 @@ record DeclaredTopic(
 
     /** The definition of a new topic. */
     TopicDefinition definition() {
-return SectionReader.applyAll(changesByKey, attributes.definition());
-}
+        return SectionReader.applyAll(changesByKey, attributes.definition());
+    }
 
     void apply(TopicService topics, Reconciler reconciler) {
         reconciler.reconcile(

@@ -37,16 +37,23 @@ class MnsQueueEditor implements QueueEditor {
 
     @Override
     public QueueKey create(Account owner, Map<String, ?> body) {
-        DeclaredQueue queue = new RequestDeclaration(body).ownedBy(owner)
-                .read((value, problems) -> DeclaredQueue.read(value, settings, AccountMapping.AS_DECLARED, requests, problems));
-        queues.create(queue.key(), Objects.requireNonNullElse(queue.type(), QueueType.NORMAL), queue.attributes(),
-                Objects.requireNonNullElse(queue.policy(), DlqPolicy.OFF), Objects.requireNonNullElse(queue.tags(), Map.of()));
+        DeclaredQueue queue = new RequestDeclaration(body)
+                .ownedBy(owner)
+                .read((value, problems) ->
+                        DeclaredQueue.read(value, settings, AccountMapping.AS_DECLARED, requests, problems));
+        queues.create(
+                queue.key(),
+                Objects.requireNonNullElse(queue.type(), QueueType.NORMAL),
+                queue.attributes(),
+                Objects.requireNonNullElse(queue.policy(), DlqPolicy.OFF),
+                Objects.requireNonNullElse(queue.tags(), Map.of()));
         return queue.key();
     }
 
     @Override
     public void change(Queue queue, Map<String, ?> body) {
-        DeclaredQueue changes = new RequestDeclaration(body).unchangeable(SectionReader.NAME, SectionReader.ACCOUNT, SectionReader.REGION, QueueType.NAME)
+        DeclaredQueue changes = new RequestDeclaration(body)
+                .unchangeable(SectionReader.NAME, SectionReader.ACCOUNT, SectionReader.REGION, QueueType.NAME)
                 .read((value, problems) -> DeclaredQueue.readChanges(value, queue.key(), requests, problems));
         queues.setAttributes(queue.key(), changes.attributes(), changes.policy(), changes.tags());
     }

@@ -28,7 +28,11 @@ class MnsTopicActions implements TopicActions {
     private final MnsTopicService topics;
     private final MnsSubscriptionService subscriptions;
 
-    MnsTopicActions(MnsSettings settings, RequestReader requests, MnsTopicService topics, MnsSubscriptionService subscriptions) {
+    MnsTopicActions(
+            MnsSettings settings,
+            RequestReader requests,
+            MnsTopicService topics,
+            MnsSubscriptionService subscriptions) {
         this.settings = settings;
         this.requests = requests;
         this.topics = topics;
@@ -42,8 +46,11 @@ class MnsTopicActions implements TopicActions {
 
     @Override
     public TopicKey createTopic(Account owner, Map<String, ?> body) {
-        DeclaredTopic topic = new RequestDeclaration(body).ownedBy(owner).withoutNested(DeclaredTopic.SUBSCRIPTIONS)
-                .read((value, problems) -> DeclaredTopic.read(value, settings, AccountMapping.AS_DECLARED, requests, problems));
+        DeclaredTopic topic = new RequestDeclaration(body)
+                .ownedBy(owner)
+                .withoutNested(DeclaredTopic.SUBSCRIPTIONS)
+                .read((value, problems) ->
+                        DeclaredTopic.read(value, settings, AccountMapping.AS_DECLARED, requests, problems));
         topics.create(topic.key(), topic.attributes(), topic.definition().tags());
         return topic.key();
     }
@@ -62,13 +69,15 @@ class MnsTopicActions implements TopicActions {
 
     @Override
     public void subscribe(Topic topic, Map<String, ?> body) {
-        DeclaredSubscription subscription = new RequestDeclaration(body).read((value, problems) -> DeclaredSubscription.read(value, topic.key(), requests, problems));
+        DeclaredSubscription subscription = new RequestDeclaration(body)
+                .read((value, problems) -> DeclaredSubscription.read(value, topic.key(), requests, problems));
         subscriptions.subscribe(topic.key(), subscription.draft());
     }
 
     @Override
     public void change(Topic topic, Subscription subscription, Map<String, ?> body) {
-        DeclaredSubscription.Changes changes = new RequestDeclaration(body).unchangeable(SectionReader.NAME, DeclaredSubscription.ENDPOINT, DeclaredSubscription.FORMAT)
+        DeclaredSubscription.Changes changes = new RequestDeclaration(body)
+                .unchangeable(SectionReader.NAME, DeclaredSubscription.ENDPOINT, DeclaredSubscription.FORMAT)
                 .read((value, problems) -> DeclaredSubscription.readChanges(value, requests, problems));
         SubscriptionDlqPolicy policy = changes.policy();
         if (policy == null) {

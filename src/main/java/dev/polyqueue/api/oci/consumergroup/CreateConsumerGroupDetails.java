@@ -41,7 +41,8 @@ public record CreateConsumerGroupDetails(
 
     /** A copy for the queue with the given OCID. */
     public CreateConsumerGroupDetails forQueue(String ocid) {
-        return new CreateConsumerGroupDetails(displayName, ocid, filter, isEnabled, deadLetterQueueDeliveryCount, freeformTags, definedTags);
+        return new CreateConsumerGroupDetails(
+                displayName, ocid, filter, isEnabled, deadLetterQueueDeliveryCount, freeformTags, definedTags);
     }
 
     /** The attributes that can also be changed later. */

@@ -62,15 +62,12 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
             Map.entry("TooManyRequests", 429),
             Map.entry("InternalServerError", 500),
             Map.entry("ServiceUnavailable", 503));
+
     private final FilterLanguage filters;
     private final OciHandlerMapping mapping;
     private final DetailsReader reader;
 
-    OciQueueAdminAdapter(
-            OciSettings settings,
-            FilterLanguage filters,
-            OciHandlerMapping mapping,
-            Validator validator) {
+    OciQueueAdminAdapter(OciSettings settings, FilterLanguage filters, OciHandlerMapping mapping, Validator validator) {
         super(new Account(Provider.OCI, Tenancies.DEFAULT_ACCOUNT, settings.region()));
         this.filters = filters;
         this.mapping = mapping;

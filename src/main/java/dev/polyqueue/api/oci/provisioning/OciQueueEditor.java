@@ -34,7 +34,8 @@ class OciQueueEditor implements QueueEditor, ConsumerGroupEditor {
     private final OciQueueService queues;
     private final ConsumerGroupService consumerGroups;
 
-    OciQueueEditor(OciSettings settings, Validator validator, OciQueueService queues, ConsumerGroupService consumerGroups) {
+    OciQueueEditor(
+            OciSettings settings, Validator validator, OciQueueService queues, ConsumerGroupService consumerGroups) {
         this.settings = settings;
         this.details = new DetailsReader(validator);
         this.queues = queues;
@@ -49,16 +50,21 @@ class OciQueueEditor implements QueueEditor, ConsumerGroupEditor {
     @Override
     public QueueKey create(Account owner, Map<String, ?> body) {
         if (!Tenancies.isAccount(owner.id())) {
-            throw new InvalidRequestException("account must be 12 digits or " + Tenancies.DEFAULT_ACCOUNT + ", not " + owner.id());
+            throw new InvalidRequestException(
+                    "account must be 12 digits or " + Tenancies.DEFAULT_ACCOUNT + ", not " + owner.id());
         }
-        DeclaredQueue queue = new RequestDeclaration(body).withoutNested(QueueReader.CONSUMER_GROUPS).read((value, problems) -> reader(problems).read(value, null));
+        DeclaredQueue queue = new RequestDeclaration(body)
+                .withoutNested(QueueReader.CONSUMER_GROUPS)
+                .read((value, problems) -> reader(problems).read(value, null));
         return queues.create(owner.id(), queue.details());
     }
 
     @Override
     public void change(Queue queue, Map<String, ?> body) {
-        UpdateQueueDetails changes = new RequestDeclaration(body).unchangeable(ResourceAttributes.COMPARTMENT, QueueReader.RETENTION)
-                .read((value, problems) -> reader(problems).readChanges(value, "an OCI queue", UpdateQueueDetails.class));
+        UpdateQueueDetails changes = new RequestDeclaration(body)
+                .unchangeable(ResourceAttributes.COMPARTMENT, QueueReader.RETENTION)
+                .read((value, problems) ->
+                        reader(problems).readChanges(value, "an OCI queue", UpdateQueueDetails.class));
         queues.update(new OciQueue(queue), changes, Precondition.NOT_BUSY);
     }
 
@@ -70,14 +76,16 @@ class OciQueueEditor implements QueueEditor, ConsumerGroupEditor {
     @Override
     public void create(Queue queue, Map<String, ?> body) {
         OciQueue parent = new OciQueue(queue);
-        DeclaredConsumerGroup group = new RequestDeclaration(body).read((value, problems) -> reader(problems).readConsumerGroup(value, parent.displayName()));
+        DeclaredConsumerGroup group = new RequestDeclaration(body)
+                .read((value, problems) -> reader(problems).readConsumerGroup(value, parent.displayName()));
         consumerGroups.create(queue.account(), group.details().forQueue(parent.id()));
     }
 
     @Override
     public void change(Queue queue, ConsumerGroup consumerGroup, Map<String, ?> body) {
         UpdateConsumerGroupDetails changes = new RequestDeclaration(body)
-                .read((value, problems) -> reader(problems).readChanges(value, "an OCI consumer group", UpdateConsumerGroupDetails.class));
+                .read((value, problems) ->
+                        reader(problems).readChanges(value, "an OCI consumer group", UpdateConsumerGroupDetails.class));
         consumerGroups.update(new OciConsumerGroup(new OciQueue(queue), consumerGroup), changes, Precondition.NOT_BUSY);
     }
 

@@ -98,7 +98,8 @@ final class QueueReader {
 
     /** The API ignores unknown fields, but in a declaration they are probably typos. */
     private void checkCapabilityKeys(Section queue) {
-        queue.items(ResourceAttributes.CAPABILITIES).forEach(capability -> new Section(capability, "a capability", CAPABILITY_KEYS, problems));
+        queue.items(ResourceAttributes.CAPABILITIES)
+                .forEach(capability -> new Section(capability, "a capability", CAPABILITY_KEYS, problems));
     }
 
     /** @param capabilities null if the queue is invalid, so that they are unknown */
@@ -124,7 +125,8 @@ final class QueueReader {
     }
 
     /** Returns null if the consumer group is invalid. */
-    @Nullable DeclaredConsumerGroup readConsumerGroup(Value value, String queue) {
+    @Nullable
+    DeclaredConsumerGroup readConsumerGroup(Value value, String queue) {
         Section section = new Section(value, "an OCI consumer group", CONSUMER_GROUP_KEYS, problems);
         String name = section.requiredText(ResourceAttributes.DISPLAY_NAME);
         int before = problems.count();

@@ -265,7 +265,8 @@ class AccountsIT {
                 .containsOnly(400);
         assertThat(misspelt.at("/detail").stringValue()).contains("queues:1:", "did you mean \"DelaySeconds\"");
         assertThat(foreign.at("/detail").stringValue()).contains("cannot name the account 42");
-        assertThat(missing.at("/detail").stringValue()).contains("the dead-letter queue b does not exist; declare or create it");
+        assertThat(missing.at("/detail").stringValue())
+                .contains("the dead-letter queue b does not exist; declare or create it");
         assertThat(server.database()
                         .jdbc()
                         .queryForList("SELECT account FROM test_account WHERE strpos(queues, ?) > 0", name))

@@ -47,8 +47,8 @@ record DeclaredTopic(
 
     /** The definition of the topic if it is created now. */
     TopicDefinition definition(long now) {
-return applyTo(initial(key.name()), now);
-}
+        return applyTo(initial(key.name()), now);
+    }
 
     /** Checks that an existing topic and its subscriptions can be changed as declared. */
     void check(EngineServices engine, Problems problems) {

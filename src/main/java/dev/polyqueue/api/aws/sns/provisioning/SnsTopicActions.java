@@ -66,11 +66,15 @@ class SnsTopicActions implements TopicActions {
 
     @Override
     public TopicKey createTopic(Account owner, Map<String, ?> body) {
-DeclaredTopic topic = new RequestDeclaration(body).ownedBy(owner).withoutNested(TopicReader.SUBSCRIPTIONS)
-.read((value, problems) -> TopicReader.read(value, settings, AccountMapping.AS_DECLARED, problems));
-return topics.create(topic.key(), topic.definition(clocks.now(owner.id())))
-.orElseThrow(() -> new InvalidRequestException("The topic " + topic.key().name() + " already exists")).key();
-}
+        DeclaredTopic topic = new RequestDeclaration(body)
+                .ownedBy(owner)
+                .withoutNested(TopicReader.SUBSCRIPTIONS)
+                .read((value, problems) -> TopicReader.read(value, settings, AccountMapping.AS_DECLARED, problems));
+        return topics.create(topic.key(), topic.definition(clocks.now(owner.id())))
+                .orElseThrow(() ->
+                        new InvalidRequestException("The topic " + topic.key().name() + " already exists"))
+                .key();
+    }
 
     /** Sorts by endpoint, because the names are random. */
     @Override
@@ -114,8 +118,9 @@ return topics.create(topic.key(), topic.definition(clocks.now(owner.id())))
     @Override
     public void subscribe(Topic topic, Map<String, ?> body) {
         Placement placement = Placement.of(topic.account(), topic.key().region());
-DeclaredSubscription declared = new RequestDeclaration(body).read((value, problems) -> SubscriptionReader.read(value, rules(topic), placement, problems));
-Subscription.Draft wanted = declared.draft(topic.definition());
+        DeclaredSubscription declared = new RequestDeclaration(body)
+                .read((value, problems) -> SubscriptionReader.read(value, rules(topic), placement, problems));
+        Subscription.Draft wanted = declared.draft(topic.definition());
         pushPolicy.checkEndpoint(wanted.endpoint(), InvalidRequestException::new);
         edit(topic, locked -> {
             Topic current = locked.topic();
@@ -132,9 +137,11 @@ Subscription.Draft wanted = declared.draft(topic.definition());
 
     @Override
     public void change(Topic topic, Subscription subscription, Map<String, ?> body) {
-        Placement placement = Placement.of(SubscriptionAttributes.of(subscription).owner(), topic.key().region());
-Map<String, String> attributes = new RequestDeclaration(body).unchangeable(SubscriptionReader.QUEUE, PROTOCOL, SubscriptionReader.ENDPOINT)
-.read((value, problems) -> SubscriptionReader.readChanges(value, rules(topic), placement, problems));
+        Placement placement = Placement.of(
+                SubscriptionAttributes.of(subscription).owner(), topic.key().region());
+        Map<String, String> attributes = new RequestDeclaration(body)
+                .unchangeable(SubscriptionReader.QUEUE, PROTOCOL, SubscriptionReader.ENDPOINT)
+                .read((value, problems) -> SubscriptionReader.readChanges(value, rules(topic), placement, problems));
         edit(topic, locked -> {
             Subscription current = current(locked, subscription);
             return locked.change(
@@ -161,6 +168,6 @@ Map<String, String> attributes = new RequestDeclaration(body).unchangeable(Subsc
     }
 
     private void edit(Topic topic, Function<LockedTopic, Subscription> edit) {
-topics.edit(topic.key(), edit).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
-}
+        topics.edit(topic.key(), edit).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
+    }
 }

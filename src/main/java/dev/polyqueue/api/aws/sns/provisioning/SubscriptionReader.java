@@ -72,7 +72,8 @@ final class SubscriptionReader {
      *
      * @param placement has the account that owns the subscription, and therefore its dead-letter queue
      */
-    static Map<String, String> readChanges(Value value, SubscriptionRules rules, Placement placement, Problems problems) {
+    static Map<String, String> readChanges(
+            Value value, SubscriptionRules rules, Placement placement, Problems problems) {
         SubscriptionReader reader = new SubscriptionReader(value, rules, placement, problems);
         Map<String, String> changes = new LinkedHashMap<>();
         Stream.concat(Stream.of(ROLE_ARN), ATTRIBUTES.stream()).forEach(name -> {
@@ -127,7 +128,9 @@ final class SubscriptionReader {
 
     /** The key under which the declaration has an attribute. */
     private String keyOf(String attribute) {
-        return attribute.equals(REDRIVE_POLICY) && section.value(DEAD_LETTER_QUEUE) != null ? DEAD_LETTER_QUEUE : attribute;
+        return attribute.equals(REDRIVE_POLICY) && section.value(DEAD_LETTER_QUEUE) != null
+                ? DEAD_LETTER_QUEUE
+                : attribute;
     }
 
     private @Nullable String attribute(String name) {
@@ -168,6 +171,7 @@ final class SubscriptionReader {
             problems.add(section.location(key), key + " must be the name of a queue, not \"" + name + "\"");
             return null;
         }
-        return QueueArn.of(new QueueKey(Provider.AWS, placement.account(), placement.region(), name)).toString();
+        return QueueArn.of(new QueueKey(Provider.AWS, placement.account(), placement.region(), name))
+                .toString();
     }
 }

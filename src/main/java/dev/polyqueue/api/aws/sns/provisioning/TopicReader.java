@@ -85,8 +85,9 @@ final class TopicReader {
                 Boolean.parseBoolean(section.text(TopicAttributes.FIFO_TOPIC, "false", BOOLEAN, "be true or false"));
         String name = given != null && isValidName(given, fifo) ? given : null;
         String placeholder = fifo ? "any" + QueueNames.FIFO_SUFFIX : "any"; // to report other mistakes too
-        TopicKey key =
-                new TopicArn(placement.region(), placement.account(), Objects.requireNonNullElse(name, placeholder)).key();
+        TopicKey key = new TopicArn(
+                        placement.region(), placement.account(), Objects.requireNonNullElse(name, placeholder))
+                .key();
         TopicDefinition initial = DeclaredTopic.initial(key.name());
         Map<String, String> attributes = attributes(initial, fifo);
         Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());

@@ -74,10 +74,13 @@ final class QueueReader {
         QueueReader reader = new QueueReader(section, key, kind, placement, problems);
         boolean hasValidName = givenName != null && reader.isValidName(givenName);
         DeclaredQueue queue = reader.readAttributes();
-        problems.check(queue.location(), AwsException.class, () -> { // rules that involve several attributes
-            QueueAttributes.checkTogether(queue.attributes());
-            QueueAttributes.newQueue(kind, queue.attributes(), queue.tags());
-        });
+        problems.check(
+                queue.location(),
+                AwsException.class,
+                () -> { // rules that involve several attributes
+                    QueueAttributes.checkTogether(queue.attributes());
+                    QueueAttributes.newQueue(kind, queue.attributes(), queue.tags());
+                });
         return hasValidName && placement.wanted() ? queue : null;
     }
 
@@ -86,8 +89,11 @@ final class QueueReader {
      */
     static DeclaredQueue readChanges(Value value, Queue queue, Problems problems) {
         Placement placement = Placement.of(queue.account(), queue.key().region());
-        DeclaredQueue changes = new QueueReader(section(value, problems), queue.key(), queue.kind(), placement, problems).readAttributes();
-        problems.check(changes.location(), AwsException.class, () -> QueueAttributes.checkTogether(changes.attributes()));
+        DeclaredQueue changes = new QueueReader(
+                        section(value, problems), queue.key(), queue.kind(), placement, problems)
+                .readAttributes();
+        problems.check(
+                changes.location(), AwsException.class, () -> QueueAttributes.checkTogether(changes.attributes()));
         return changes;
     }
 
@@ -106,7 +112,8 @@ final class QueueReader {
     }
 
     private DeclaredQueue readAttributes() {
-        Location redriveLocation = section.location(section.value(DEAD_LETTER_QUEUE) == null ? REDRIVE_POLICY : DEAD_LETTER_QUEUE);
+        Location redriveLocation =
+                section.location(section.value(DEAD_LETTER_QUEUE) == null ? REDRIVE_POLICY : DEAD_LETTER_QUEUE);
         return new DeclaredQueue(section.location(), redriveLocation, key, kind, attributes(), destinations(), tags());
     }
 
@@ -172,9 +179,11 @@ final class QueueReader {
     }
 
     private @Nullable String redrivePolicy(Value value) {
-if (value instanceof Value.Scalar scalar && scalar.type() == Value.Type.TEXT && scalar.text().isEmpty()) {
-return ""; // removes the policy
-}
+        if (value instanceof Value.Scalar scalar
+                && scalar.type() == Value.Type.TEXT
+                && scalar.text().isEmpty()) {
+            return ""; // removes the policy
+        }
         Section redrive = new Section(value, DEAD_LETTER_QUEUE, List.of(NAME, MAX_RECEIVE_COUNT), problems);
         String name = redrive.requiredText(NAME);
         String count = redrive.requiredText(MAX_RECEIVE_COUNT);

@@ -77,8 +77,7 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
         if (targets.apply(target).isEmpty()) {
             problems.add(
                     queue.redriveLocation(),
-                    "the dead-letter queue " + target.name()
-                            + " does not exist; declare or create it");
+                    "the dead-letter queue " + target.name() + " does not exist; declare or create it");
             return;
         }
         try {

@@ -65,7 +65,8 @@ class SqsQueueEditor implements QueueEditor {
                 .unchangeable(QueueReader.NAME, Placement.ACCOUNT, Placement.REGION, QueueReader.FIFO_QUEUE)
                 .read((value, problems) -> checkReferences(QueueReader.readChanges(value, queue, problems), problems));
         sqs.change(queue.key(), before -> {
-            QueueDefinition after = Forwarding.changed(QueueAttributes.changed(queue, before, changes.attributes()), changes.destinationNames());
+            QueueDefinition after = Forwarding.changed(
+                    QueueAttributes.changed(queue, before, changes.attributes()), changes.destinationNames());
             return body.containsKey(QueueReader.TAGS) ? after.withTags(changes.tags()) : after;
         });
     }

@@ -265,8 +265,8 @@ public class SqsQueueService implements ServerState {
         Queue queue = finder.find(request, caller);
         checkAccessToDeadLetterQueue(request.attributes(), queue.key(), caller);
         Map<QueueAttribute, String> changes = QueueAttributes.check(request.attributes(), queue.kind());
-RedrivePolicy.check(request.attributes(), queue.key(), queue.kind(), DeadLetterCandidate.in(queues));
-change(queue.key(), definition -> QueueAttributes.changed(queue, definition, changes));
+        RedrivePolicy.check(request.attributes(), queue.key(), queue.kind(), DeadLetterCandidate.in(queues));
+        change(queue.key(), definition -> QueueAttributes.changed(queue, definition, changes));
     }
 
     /**
