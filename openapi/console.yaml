@@ -30,7 +30,7 @@ paths:
     get:
       tags:
       - Server
-      summary: Tells what the console allows
+      summary: Shows which features are available to the caller
       operationId: aboutConsole
       responses:
         "200":
@@ -106,12 +106,12 @@ paths:
       tags:
       - Queues
       summary: Lists the queues of all APIs
-      description: "With many messages, the counts may be some seconds old, and at first they may be missing."
+      description: "With many messages, the counts may be a few seconds old, or missing at first."
       operationId: listQueues
       parameters:
       - name: search
         in: query
-        description: "A part of the name, in any case"
+        description: "A part of the name, ignoring case"
         required: false
         schema:
           type: string
@@ -119,12 +119,16 @@ paths:
         example: e
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, all"
+        description: "The API of the queues. By default, all"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
         description: "An account, or `default` for the default accounts. By default, all"
@@ -140,6 +144,13 @@ paths:
         schema:
           type: string
           default: name
+          enum:
+          - name
+          - worst
+          - visible
+          - inFlight
+          - delayed
+          - oldest
       - name: empty
         in: query
         description: Whether to include queues without messages
@@ -157,12 +168,14 @@ paths:
           - "null"
       - name: limit
         in: query
-        description: "How many to list at most, from 1 to 1000"
+        description: The maximum number of entries in the response
         required: false
         schema:
           type: integer
           format: int32
           default: 100
+          maximum: 1000
+          minimum: 1
         example: 10
       responses:
         "200":
@@ -177,19 +190,23 @@ paths:
       tags:
       - Queues
       summary: Creates a queue
-      description: "By the rules of its API. The body is as in a file of queues, see `docs/queues-from-a-file.md`."
+      description: "The body has the format of a queue in a queue file (`docs/queues-from-a-file.md`), and is checked by the rules of the queue's API."
       operationId: addQueue
       parameters:
       - name: api
         in: query
-        description: By default SQS
+        description: The API of the new queue
         required: false
         schema:
           type: string
           default: SQS
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default account"
         required: false
         schema:
           type:
@@ -197,14 +214,14 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default region"
         required: false
         schema:
           type:
           - string
           - "null"
       requestBody:
-        description: "As in a file of queues, with the name"
+        description: "As in a queue file, including the name"
         content:
           application/json:
             schema:
@@ -242,22 +259,26 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -265,7 +286,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -290,22 +311,26 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: unused
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -314,7 +339,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -330,28 +355,32 @@ paths:
     patch:
       tags:
       - Queues
-      summary: Changes attributes and tags of a queue
-      description: "By the rules of its API, everything or nothing. The body is as in a file of queues, see `docs/queues-from-a-file.md`. Attributes that it does not have stay as they are. Tags replace all that there are."
+      summary: Changes the attributes and tags of a queue
+      description: "The body has the format of a queue in a queue file (`docs/queues-from-a-file.md`). Omitted attributes keep their values. Unlike in a file, `tags` replaces all existing tags. If any value is invalid, nothing changes."
       operationId: changeQueue
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -360,14 +389,14 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
       requestBody:
-        description: As in a file of queues. Those that are missing stay as they are
+        description: "As in a queue file, without the name"
         content:
           application/json:
             schema:
@@ -401,22 +430,26 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: unused
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -425,7 +458,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -450,28 +483,32 @@ paths:
     get:
       tags:
       - Queues
-      summary: "Shows what happened in the last hour, and who waits for messages"
-      description: "Lists have a value for each minute since the start of the server, at most 60, the oldest first. Those of events have one more, for the last 60 seconds. Events and clients are those of the server that responds."
+      summary: Shows the traffic of the last hour and the waiting clients
+      description: "Each list has one value per minute since the server started, oldest first and at most 60. The lists of events have one more value, for the last 60 seconds. Events and clients are those of the server that responds."
       operationId: showActivity
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -479,7 +516,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -506,22 +543,26 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: failed
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -530,7 +571,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -550,9 +591,9 @@ paths:
         "409":
           description: A redrive of the queue is already running
           content:
-            application/json:
+            application/problem+json:
               schema:
-                $ref: "#/components/schemas/Error"
+                $ref: "#/components/schemas/Problem"
     delete:
       tags:
       - Queues
@@ -562,22 +603,26 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: failed
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -586,7 +631,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -609,27 +654,31 @@ paths:
 
         Up to 10,000 messages are sorted by the time of sending. More are listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.
 
-        A long search answers after a quarter of a second with what it has found, perhaps nothing. As long as there is a `next`, ask again with it as `after`.
+        A long search returns its results so far, possibly none, after a quarter of a second. While the response has `next`, repeat the request with that value as `after`.
       operationId: listMessages
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -637,7 +686,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -645,7 +694,7 @@ paths:
           - "null"
       - name: group
         in: query
-        description: "A consumer group or dead-letter group. By default, the one that every queue has"
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
         required: false
         schema:
           type:
@@ -661,12 +710,14 @@ paths:
           - "null"
       - name: limit
         in: query
-        description: "How many to list at most, from 1 to 500"
+        description: The maximum number of entries in the response
         required: false
         schema:
           type: integer
           format: int32
           default: 50
+          maximum: 500
+          minimum: 1
       - name: field
         in: query
         description: "The paths of up to 10 JSON fields to return, such as `customer.id,total`"
@@ -707,27 +758,31 @@ paths:
       tags:
       - Messages
       summary: Sends a message to a queue of any API
-      description: "The rules are those of the queue's API, and so are the errors. The message has the form in which `showMessage` shows messages: what only a stored message has is ignored."
+      description: The rules and errors are those of the queue's API. The body has the format that `showMessage` returns; read-only fields such as the ID are ignored.
       operationId: sendMessage
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -736,7 +791,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -769,7 +824,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Sent"
+                $ref: "#/components/schemas/SendResult"
         "400":
           $ref: "#/components/responses/InvalidRequest"
         "404":
@@ -779,27 +834,31 @@ paths:
       tags:
       - Messages
       summary: Shows a message without receiving it
-      description: "If the test tools are on, it includes what happened to the message, and also finds messages that are gone."
+      description: "If the test tools are on, the response includes the message's history, and deleted messages are found too."
       operationId: showMessage
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -807,7 +866,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -822,7 +881,7 @@ paths:
         example: 0.1797740548791.1
       - name: group
         in: query
-        description: "A consumer group or dead-letter group. By default, the one that every queue has"
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
         required: false
         schema:
           type:
@@ -847,9 +906,9 @@ paths:
         "404":
           description: "There is no such queue, or the message is no longer there"
           content:
-            application/json:
+            application/problem+json:
               schema:
-                $ref: "#/components/schemas/Error"
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/tail/message:
     get:
       tags:
@@ -860,14 +919,14 @@ paths:
       parameters:
       - name: id
         in: query
-        description: As its API shows it
+        description: The ID that clients of its API see
         required: true
         schema:
           type: string
         example: 5fea7756-0ea4-451a-a703-a558b933e274
       - name: account
         in: query
-        description: That of its queue or topic
+        description: The account of its queue or topic
         required: true
         schema:
           type: string
@@ -882,35 +941,39 @@ paths:
         "404":
           description: "The server does not remember the message, or the test tools are off"
           content:
-            application/json:
+            application/problem+json:
               schema:
-                $ref: "#/components/schemas/Error"
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}/messages/{message}/replace:
     post:
       tags:
       - Messages
-      summary: Sends a message in place of another one
-      description: "For dead letters with a mistake: stores the new message, and deletes the other one afterwards. If the server stops in between, both are there. Nothing is sent if somebody has received, moved or deleted the other one since `listMessages`."
+      summary: Replaces a message with a corrected one
+      description: "Stores the new message and then deletes the original, so both exist if the server stops in between. Nothing is sent if the original was received, moved or deleted since `listMessages`."
       operationId: replaceMessage
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -919,7 +982,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -934,7 +997,7 @@ paths:
         example: 0.1797740548791.1
       - name: group
         in: query
-        description: "A consumer group or dead-letter group. By default, the one that every queue has"
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
         required: false
         schema:
           type:
@@ -942,7 +1005,7 @@ paths:
           - "null"
       - name: toSource
         in: query
-        description: Whether to send it to the queue that the other one was dead-lettered from
+        description: Whether to send it to the queue that the original was dead-lettered from
         required: false
         schema:
           type: boolean
@@ -974,35 +1037,39 @@ paths:
         "409":
           description: "The other message is no longer as it was, so nothing was sent"
           content:
-            application/json:
+            application/problem+json:
               schema:
-                $ref: "#/components/schemas/Error"
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}/actions:
     post:
       tags:
       - Messages
       summary: "Deletes, releases or redrives some messages"
-      description: "Messages that somebody has received, moved or deleted since `listMessages` are left alone. Redriven messages return to the queue that they were dead-lettered from, as new messages."
+      description: "Messages that were received, moved or deleted since `listMessages` are skipped. Redriven messages return to the queue that they were dead-lettered from, as new messages."
       operationId: changeMessages
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1011,7 +1078,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1019,7 +1086,7 @@ paths:
           - "null"
       - name: group
         in: query
-        description: "A consumer group or dead-letter group. By default, the one that every queue has"
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
         required: false
         schema:
           type:
@@ -1056,27 +1123,31 @@ paths:
       tags:
       - Messages
       summary: "Deletes, releases or redrives all messages that match"
-      description: "Selects the messages, and then changes them in the background. Those that somebody else receives, moves or deletes in between are left alone. Messages are selected as in `listMessages`. `showTask` reports the progress, and so does `showQueue`."
+      description: "Selects the messages, and then changes them in the background. Messages that are received, moved or deleted in between are skipped. Messages are selected as in `listMessages`. `showTask` reports the progress, and so does `showQueue`."
       operationId: createTask
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1085,7 +1156,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1093,7 +1164,7 @@ paths:
           - "null"
       - name: group
         in: query
-        description: "A consumer group or dead-letter group. By default, the one that every queue has"
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
         required: false
         schema:
           type:
@@ -1143,22 +1214,26 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1167,7 +1242,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1182,13 +1257,15 @@ paths:
         example: 3b0c1c3e-0000-4000-8000-000000000000
       - name: perSecond
         in: query
-        description: Another maximum number of messages per second
+        description: A new maximum number of messages per second
         required: false
         schema:
           type:
           - integer
           - "null"
           format: int32
+          maximum: 1000000
+          minimum: 1
       responses:
         "200":
           description: OK
@@ -1203,9 +1280,9 @@ paths:
         "409":
           description: "Its messages are still being selected, or it was started or stopped before"
           content:
-            application/json:
+            application/problem+json:
               schema:
-                $ref: "#/components/schemas/Error"
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}/tasks/{task}:
     get:
       tags:
@@ -1215,22 +1292,26 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1238,7 +1319,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1266,27 +1347,31 @@ paths:
       tags:
       - Messages
       summary: Stops a task
-      description: What was done remains done.
+      description: Messages that it has already changed stay changed.
       operationId: stopTask
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1295,7 +1380,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1320,27 +1405,31 @@ paths:
       tags:
       - Messages
       summary: Downloads messages as a file
-      description: "Selects messages as `listMessages` does, with their bodies. Messages that are received meanwhile are in the file too, once. If the database stops responding in between, the last line has the field `error`."
+      description: "Selects messages as `listMessages` does, with their bodies. Messages that are received during the export are included, once each. If the database stops responding, the last line has the field `error`."
       operationId: exportMessages
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1348,7 +1437,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1356,7 +1445,7 @@ paths:
           - "null"
       - name: group
         in: query
-        description: "A consumer group or dead-letter group. By default, the one that every queue has"
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
         required: false
         schema:
           type:
@@ -1391,28 +1480,32 @@ paths:
     post:
       tags:
       - Messages
-      summary: Sends the messages of a file to a queue of any API
-      description: "For files from `exportMessages`, of which a request can have 16 MiB and 50,000 lines. The messages are sent in their order, by the rules of the queue's API. With curl, use `--data-binary @file`."
+      summary: Imports messages into a queue of any API
+      description: "The body is a file from `exportMessages`, of at most 16 MiB and 50,000 lines. The messages are sent in order, by the rules of the queue's API. With curl, use `--data-binary @file`."
       operationId: importMessages
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1421,7 +1514,7 @@ paths:
         example: "000000000000"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1457,27 +1550,31 @@ paths:
       tags:
       - Messages
       summary: Lists the message groups of a FIFO queue
-      description: "A message group is blocked while its first message is hidden, because somebody has received it or it is delayed."
+      description: "A message group is blocked while its first message is hidden, that is, in flight or delayed."
       operationId: listMessageGroups
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: ordered.fifo
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1485,7 +1582,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1493,7 +1590,7 @@ paths:
           - "null"
       - name: search
         in: query
-        description: "A part of the name, in any case"
+        description: "A part of the name, ignoring case"
         required: false
         schema:
           type: string
@@ -1512,6 +1609,9 @@ paths:
         schema:
           type: string
           default: oldest
+          enum:
+          - oldest
+          - received
       - name: after
         in: query
         description: The value of `next` in the previous response
@@ -1522,12 +1622,14 @@ paths:
           default: 0
       - name: limit
         in: query
-        description: "How many to list at most, from 1 to 500"
+        description: The maximum number of entries in the response
         required: false
         schema:
           type: integer
           format: int32
           default: 50
+          maximum: 500
+          minimum: 1
       responses:
         "200":
           description: OK
@@ -1544,27 +1646,31 @@ paths:
       tags:
       - Messages
       summary: Counts dead letters by source and cause
-      description: "Counts for a quarter of a second. As long as there is a `next`, ask again with it as `after`, and add the numbers. To redrive what was counted, use `createTask` with `source` and `attribute.<name>`."
+      description: "One request counts for a quarter of a second. While the response has `next`, repeat the request with that value as `after`, and add up the counts. To redrive what was counted, use `createTask` with `source` and `attribute.<name>`."
       operationId: countDeadLetters
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: peeked
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1572,7 +1678,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1580,7 +1686,7 @@ paths:
           - "null"
       - name: group
         in: query
-        description: "A consumer group or dead-letter group. By default, the one that every queue has"
+        description: "A consumer group or dead-letter group. By default, the primary consumer group"
         required: false
         schema:
           type:
@@ -1588,7 +1694,7 @@ paths:
           - "null"
       - name: by
         in: query
-        description: "Name of an attribute that says the cause. By default, messages are counted by source only"
+        description: "The name of the attribute that holds the cause. By default, messages are counted by source only"
         required: false
         schema:
           type:
@@ -1619,27 +1725,31 @@ paths:
       tags:
       - Consumer groups
       summary: Creates a consumer group
-      description: By the rules of OCI Queue. The body is as in a file of queues.
+      description: "The body has the format of a consumer group in a queue file, and is checked by the rules of OCI Queue."
       operationId: addConsumerGroup
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: grouped
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1648,14 +1758,14 @@ paths:
         example: oc1
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
       requestBody:
-        description: As in a file of queues
+        description: As in a queue file
         content:
           application/json:
             schema:
@@ -1689,22 +1799,26 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: grouped
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1713,7 +1827,7 @@ paths:
         example: oc1
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1737,27 +1851,31 @@ paths:
       tags:
       - Consumer groups
       summary: Changes a consumer group
-      description: As `addConsumerGroup`. Attributes that the body does not have stay as they are.
+      description: The body is as in `addConsumerGroup`. Omitted attributes keep their values.
       operationId: changeConsumerGroup
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: grouped
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1766,7 +1884,7 @@ paths:
         example: oc1
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1780,7 +1898,7 @@ paths:
           type: string
         example: name-of-a-group
       requestBody:
-        description: As in a file of queues. Those that are missing stay as they are
+        description: As in a queue file
         content:
           application/json:
             schema:
@@ -1807,28 +1925,32 @@ paths:
     get:
       tags:
       - Consumer groups
-      summary: Tries a filter of a consumer group
-      description: "Tries it on the latest messages of the queue, and on one that need not exist. That message has the attributes in parameters such as `attribute.amount=2500`."
+      summary: Tries out a consumer group filter
+      description: "It is applied to the latest messages of the queue, and to a sample message whose attributes are given as parameters such as `attribute.amount=2500`."
       operationId: tryFilter
       parameters:
       - name: queue
         in: path
-        description: "The name of the queue, or its key. If several have it, add `api`, `account` or `region`"
+        description: "The name or key of the queue. If it is ambiguous, add `api`, `account` or `region`"
         required: true
         schema:
           type: string
         example: grouped
       - name: api
         in: query
-        description: "`SQS`, `OCI` or `MNS`. By default, any"
+        description: "The API of the queue. By default, any"
         required: false
         schema:
           type:
           - string
           - "null"
+          enum:
+          - SQS
+          - OCI
+          - MNS
       - name: account
         in: query
-        description: The account that the queue belongs to. Required to change the queue or its messages
+        description: The account of the queue. Required to change the queue or its messages
         required: false
         schema:
           type:
@@ -1836,7 +1958,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: "The region that the queue is in. By default, any"
+        description: "The region of the queue. By default, any"
         required: false
         schema:
           type:
@@ -1854,7 +1976,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Trial"
+                $ref: "#/components/schemas/FilterTrial"
         "400":
           $ref: "#/components/responses/InvalidRequest"
         "404":
@@ -1868,7 +1990,7 @@ paths:
       parameters:
       - name: search
         in: query
-        description: "A part of the name, in any case"
+        description: "A part of the name, ignoring case"
         required: false
         schema:
           type: string
@@ -1892,7 +2014,7 @@ paths:
       tags:
       - Topics
       summary: Creates a topic
-      description: "By the rules of its API. The body is as in a file of queues, without subscriptions."
+      description: "The body has the format of a topic in a queue file, without subscriptions, and is checked by the rules of the topic's API."
       operationId: addTopic
       parameters:
       - name: api
@@ -1900,13 +2022,15 @@ paths:
         description: "`SNS`, the default, or `MNS`"
         required: false
         schema:
-          type:
-          - string
-          - "null"
+          type: string
+          default: SNS
+          enum:
+          - SNS
+          - MNS
         example: MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -1914,14 +2038,14 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
           - string
           - "null"
       requestBody:
-        description: As in a file of queues
+        description: As in a queue file
         content:
           application/json:
             schema:
@@ -1951,7 +2075,7 @@ paths:
       tags:
       - Topics
       summary: Subscribes a queue or an HTTP endpoint
-      description: By the rules of its API. The body is as in a file of queues. It needs no confirmation.
+      description: "The body has the format of a subscription in a queue file, and is checked by the rules of the topic's API. The subscription needs no confirmation."
       operationId: addSubscription
       parameters:
       - name: topic
@@ -1969,10 +2093,13 @@ paths:
           type:
           - string
           - "null"
+          enum:
+          - SNS
+          - MNS
         example: MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -1980,14 +2107,14 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
           - string
           - "null"
       requestBody:
-        description: As in a file of queues
+        description: As in a queue file
         content:
           application/json:
             schema:
@@ -2017,8 +2144,7 @@ paths:
     delete:
       tags:
       - Topics
-      summary: Ends a subscription
-      description: Also removes the messages that it has not got yet.
+      summary: Deletes a subscription with its undelivered messages
       operationId: removeSubscription
       parameters:
       - name: topic
@@ -2036,10 +2162,13 @@ paths:
           type:
           - string
           - "null"
+          enum:
+          - SNS
+          - MNS
         example: MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2047,7 +2176,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2087,10 +2216,13 @@ paths:
           type:
           - string
           - "null"
+          enum:
+          - SNS
+          - MNS
         example: MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2098,7 +2230,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2111,7 +2243,7 @@ paths:
           type: string
         example: to-web
       requestBody:
-        description: As in a file of queues. Those that are missing stay as they are
+        description: As in a queue file. Omitted attributes keep their values
         content:
           application/json:
             schema:
@@ -2138,7 +2270,7 @@ paths:
     post:
       tags:
       - Topics
-      summary: Confirms a subscription in place of its endpoint
+      summary: Confirms a subscription on behalf of its endpoint
       description: Changes nothing unless it is pending.
       operationId: confirmPendingSubscription
       parameters:
@@ -2157,10 +2289,13 @@ paths:
           type:
           - string
           - "null"
+          enum:
+          - SNS
+          - MNS
         example: MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2168,7 +2303,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2190,7 +2325,7 @@ paths:
       tags:
       - Topics
       summary: "Shows which of the latest messages a subscription got, and why it did not get the others"
-      description: As far as this server has seen them.
+      description: Covers only the messages that this server has handled.
       operationId: listSubscriptionEvents
       parameters:
       - name: topic
@@ -2208,10 +2343,13 @@ paths:
           type:
           - string
           - "null"
+          enum:
+          - SNS
+          - MNS
         example: MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2219,7 +2357,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2262,10 +2400,13 @@ paths:
           type:
           - string
           - "null"
+          enum:
+          - SNS
+          - MNS
         example: MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2273,7 +2414,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2309,10 +2450,13 @@ paths:
           type:
           - string
           - "null"
+          enum:
+          - SNS
+          - MNS
         example: MNS
       - name: account
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2320,7 +2464,7 @@ paths:
           - "null"
       - name: region
         in: query
-        description: By default that of clients that name none
+        description: "By default, the API's default"
         required: false
         schema:
           type:
@@ -2336,12 +2480,12 @@ paths:
       tags:
       - Queues
       summary: "Shows how topics, queues, consumer groups and dead-letter queues are connected, with their counts"
-      description: "Has at most 100 nodes. Of more, it prefers those that are connected, and among them the worst queues."
+      description: "The diagram has at most 100 nodes. If there are more, connected nodes come first, and among them the queues in the worst state."
       operationId: showDiagram
       parameters:
       - name: search
         in: query
-        description: "A part of a name, in any case. Selects what has it, and all that is connected with that"
+        description: "A part of a name, in any case. Selects the matching nodes and everything connected to them"
         required: false
         schema:
           type: string
@@ -2365,11 +2509,11 @@ paths:
     get:
       tags:
       - Messages
-      summary: "Searches the messages that are in any queue, without receiving them"
+      summary: Searches the messages of all queues without receiving them
       description: |-
         They are selected as in `listMessages`, by `search`, `body.<path>`, `attribute.<name>` and so on. `listTail` finds those that were consumed.
 
-        A long search answers within a second with what it has found, perhaps nothing. As long as there is a `next`, ask again with it as `after`.
+        A long search returns its results so far, possibly none, within a second. While the response has `next`, repeat the request with that value as `after`.
       operationId: searchAllQueues
       parameters:
       - name: account
@@ -2389,12 +2533,14 @@ paths:
           default: "0"
       - name: limit
         in: query
-        description: "How many to list at most, from 1 to 500"
+        description: The maximum number of entries in the response
         required: false
         schema:
           type: integer
           format: int32
           default: 50
+          maximum: 500
+          minimum: 1
       responses:
         "200":
           description: OK
@@ -2408,7 +2554,7 @@ paths:
       - Messages
       summary: "Lists events of messages and requests, merged by their numbers"
       description: |-
-        Needs the test tools. Includes what came before the reset or the deletion of an account.
+        Needs the test tools. Includes entries from before an account was reset or deleted.
 
         `show` is `all`, `events`, `requests`, `problems`, or `departures` for the events with which a message has left a queue or was published. `queue` is the name of a queue or a topic. `search` is a message ID, or a text in the decoded body, the action or the error. `api`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>` select too, and `field=customer.id,total` returns the values of up to 10 fields.
       operationId: listTail
@@ -2440,19 +2586,24 @@ paths:
           format: int64
       - name: order
         in: query
-        description: "`newest` or `oldest`: at which end to begin"
+        description: The end at which to begin
         required: false
         schema:
           type: string
           default: newest
+          enum:
+          - newest
+          - oldest
       - name: limit
         in: query
-        description: "How many to list at most, from 1 to 500"
+        description: The maximum number of entries in the response
         required: false
         schema:
           type: integer
           format: int32
           default: 200
+          maximum: 500
+          minimum: 1
       responses:
         "200":
           description: OK
@@ -2464,40 +2615,62 @@ components:
   schemas:
     About:
       type: object
-      description: What the console can offer.
+      description: The features that are available to the caller.
       properties:
         readOnly:
           type: boolean
-          description: Whether its requests may change nothing
+          description: Whether requests that change something are refused
         testTools:
           type: boolean
           description: Whether the test tools are on
         user:
           $ref: "#/components/schemas/UserView"
-          description: Who is logged in; absent if the server needs no login
+          description: The logged-in user; absent if the server needs no login
       required:
       - readOnly
       - testTools
+    AccountSummary:
+      type: object
+      properties:
+        account:
+          type: string
+        queues:
+          type: integer
+          format: int64
+          description: The number of its queues in all APIs and regions
+      required:
+      - account
+      - queues
     Accounts:
       type: object
       properties:
         accounts:
           type: array
           items:
-            $ref: "#/components/schemas/OwnerView"
+            $ref: "#/components/schemas/AccountSummary"
       required:
       - accounts
     ActionRequest:
       type: object
+      description: An action on selected messages.
       properties:
         action:
           type: string
-          description: "`delete`, `release` to make hidden messages visible, or `redrive` to return dead letters to the queue that they came from"
+          description: "`release` makes hidden messages visible, and `redrive` returns dead letters to the queue that they came from"
+          enum:
+          - delete
+          - release
+          - redrive
         messages:
           type: array
           description: "The keys of 1 to 1,000 messages"
           items:
             type: string
+          maxItems: 1000
+          minItems: 1
+      required:
+      - action
+      - messages
     Activity:
       type: object
       description: The activity on this server.
@@ -2519,7 +2692,7 @@ components:
             format: int32
         messages:
           type: array
-          description: How many were in the queue at the end of each full minute
+          description: The queue depth at the end of each full minute
           items:
             type: integer
             format: int32
@@ -2534,7 +2707,7 @@ components:
         waitingCount:
           type: integer
           format: int32
-          description: How many there are
+          description: How many clients wait in total
       required:
       - deleted
       - messages
@@ -2550,10 +2723,10 @@ components:
           type: string
         account:
           type: string
-          description: The account of clients that name none
+          description: The default account
         region:
           type: string
-          description: The region of clients that name none
+          description: The default region
         actions:
           type: array
           items:
@@ -2638,7 +2811,7 @@ components:
         secondsAhead:
           type: integer
           format: int64
-          description: "Of real time; negative if it is behind, because it was frozen"
+          description: The offset from real time; negative if the clock fell behind while frozen
       required:
       - account
       - frozen
@@ -2648,27 +2821,63 @@ components:
       properties:
         clocks:
           type: array
-          description: The first 100 by account
+          description: "The first 100, sorted by account"
           items:
             $ref: "#/components/schemas/ChangedClock"
         total:
           type: integer
           format: int32
-          description: How many there are
+          description: The number of changed clocks
       required:
       - clocks
       - total
+    ConsumerGroupView:
+      type: object
+      description: A consumer group.
+      properties:
+        name:
+          type: string
+        displayName:
+          type: string
+          description: The name that its owner chose; absent if the API has no display names
+        deadLettersOf:
+          type: string
+          description: The group whose dead letters it holds; absent unless it is a dead-letter group
+        enabled:
+          type: boolean
+        filter:
+          type: string
+          description: Selects its messages; absent if it gets all
+        maxReceiveCount:
+          type: integer
+          format: int32
+          description: Absent if the queue's value applies
+        visible:
+          type: integer
+          format: int64
+          description: Messages that can be received now
+        inFlight:
+          type: integer
+          format: int64
+          description: Messages that were received and are still hidden
+        delayed:
+          type: integer
+          format: int64
+          description: Messages that were never received and are still hidden
+      required:
+      - enabled
+      - name
     DeadLetterCounts:
       type: object
-      description: The counts of some messages. Those of the next page must be added.
+      description: The counts of one page of messages. Add up the pages to get the totals.
       properties:
         kinds:
           type: array
           items:
-            $ref: "#/components/schemas/Kind"
+            $ref: "#/components/schemas/DeadLetterKind"
         attributes:
           type: array
-          description: Names of attributes that the messages have
+          description: The attribute names that occur in these messages
           items:
             type: string
           uniqueItems: true
@@ -2678,14 +2887,39 @@ components:
           description: How many messages were counted
         next:
           type: string
-          description: "As `after`, counts the next messages; absent at the end"
+          description: The `after` parameter for the next page; absent on the last page
       required:
       - attributes
       - kinds
       - read
+    DeadLetterKind:
+      type: object
+      description: The dead letters with the same source and attribute value.
+      properties:
+        source:
+          type: string
+          description: The queue that they were dead-lettered from; absent if they were sent directly to this queue
+        value:
+          type: string
+          description: The value of the attribute; absent if they do not have the attribute
+        messages:
+          type: integer
+          format: int32
+        oldest:
+          type: string
+          format: date-time
+          description: When the first of them was sent
+        newest:
+          type: string
+          format: date-time
+          description: When the last of them was sent
+      required:
+      - messages
+      - newest
+      - oldest
     Diagram:
       type: object
-      description: A diagram.
+      description: The nodes and edges of a diagram.
       properties:
         nodes:
           type: array
@@ -2705,7 +2939,7 @@ components:
       - total
     DiagramEdge:
       type: object
-      description: A way that messages take.
+      description: "An arrow in the diagram, along which messages flow."
       properties:
         from:
           type: string
@@ -2713,31 +2947,41 @@ components:
           type: string
         kind:
           type: string
-          description: "`subscription`, `consumerGroup`, `deadLetters`, `copyTo` or `moveTo`"
+          enum:
+          - subscription
+          - consumerGroup
+          - deadLetters
+          - copyTo
+          - moveTo
         filter:
           type: string
-          description: "The filter policy or tag of a subscription, or the filter of a consumer group; absent if it takes all messages"
+          description: "The filter policy or tag of a subscription, or the filter of a consumer group; absent if all messages pass"
         maxReceiveCount:
           type: integer
           format: int32
-          description: After how many receives a message is dead-lettered
+          description: The number of receives after which a message is dead-lettered
         failure:
           type: string
-          description: "Why the latest push from this server failed, or why the subscription gets nothing; else absent"
+          description: "Why the latest push from this server failed, or why the subscription gets nothing; otherwise absent"
       required:
       - from
       - kind
       - to
     DiagramNode:
       type: object
-      description: A part of a diagram.
+      description: A box in the diagram.
       properties:
         id:
           type: string
-          description: Unique in the diagram
+          description: Unique within the diagram
         kind:
           type: string
-          description: "`topic`, `endpoint`, `queue`, `consumerGroup` or `deadLetterQueue`"
+          enum:
+          - topic
+          - endpoint
+          - queue
+          - consumerGroup
+          - deadLetterQueue
         name:
           type: string
         api:
@@ -2748,23 +2992,23 @@ components:
           type: string
         key:
           type: string
-          description: "Of the queue that it is or belongs to, or the name of the topic"
+          description: "The key of the queue that the node is or belongs to, or the name of the topic"
         group:
           type: string
-          description: Selects its messages in the queue; absent if it is the queue itself
+          description: The consumer group or dead-letter group within the queue; absent for the queue itself
         queue:
           $ref: "#/components/schemas/QueueView"
-          description: Absent unless it is a queue
+          description: Absent unless the node is a queue
         counts:
           $ref: "#/components/schemas/MessageCounts"
-          description: "Of a consumer group, or of its dead letters; absent while they are being counted"
+          description: The message counts of a consumer group or dead-letter group; absent while they are being counted
         enabled:
           type: boolean
           description: Whether a consumer group gets new messages
         waiting:
           type: integer
           format: int64
-          description: How many messages of a topic some subscription has not got yet
+          description: How many messages of a topic have not yet been delivered to every subscription
       required:
       - account
       - api
@@ -2773,82 +3017,69 @@ components:
       - kind
       - name
       - region
-    Error:
-      type: object
-      properties:
-        code:
-          type: string
-        message:
-          type: string
-        status:
-          type: integer
-      required:
-      - code
-      - message
-      - status
     EventView:
       type: object
-      description: An event in a response.
+      description: An event in the life of a message.
       properties:
         number:
           type: integer
           format: int64
-          description: Grows with every event and request
+          description: Its position among all events and requests
         type:
           type: string
-          description: "What happened in a queue: `sent` (also the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`; or in a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time
-          description: By the clock of the account
+          description: By the account's clock
         api:
           type: string
-          description: "The API that the queue or the topic belongs to: `SQS`, `SNS`, `OCI` or `MNS`"
+          description: "The API of the queue or topic: `SQS`, `SNS`, `OCI` or `MNS`"
         account:
           type: string
         region:
           type: string
         queue:
           type: string
-          description: Absent in events of topics. The dead-letter queue of an OCI queue has its name followed by `-dlq`
+          description: The queue's name; absent in topic events. An OCI dead-letter queue has its source queue's name followed by `-dlq`
         queueKey:
           type: string
-          description: "Selects the queue in the console's requests: its name, or the last part of its OCID"
+          description: "Identifies the queue in console requests: its name, or the last part of its OCID"
         consumerGroup:
           type: string
-          description: "In OCI, the display name of the consumer group, or of that whose dead-letter queue it is. Absent if a message was sent to several"
+          description: "In OCI, the consumer group's display name, also for events in its dead-letter queue. Absent if the message was sent to several"
         consumerGroups:
           type: array
-          description: "Those that a message was sent to, if there are several"
+          description: "The consumer groups that the message was sent to, if there are several"
           items:
             type: string
         topic:
           type: string
         subscription:
           type: string
-          description: "The name of the one that the message was pushed to, or of the only one that was skipped or selected by the request. In SNS, the last part of its ARN"
+          description: "The subscription's name, if a push or skip concerns exactly one subscription or the request selects one. In SNS, the last part of its ARN"
         subscriptionName:
           type: string
-          description: "What people call that subscription: in SNS, the name of its queue or else its endpoint"
+          description: "A readable name for that subscription: in SNS, its queue's name or else its endpoint"
         endpoint:
           type: string
-          description: "That of the subscription, without a password"
+          description: "The subscription's endpoint, without a password"
         messageId:
           type: string
-          description: As the API shows it; absent if unknown
+          description: The ID as the API shows it; absent if unknown
         messageGroup:
           type: string
         body:
           type: string
-          description: Absent if the message was sent before the server's start
+          description: Absent if the message was sent before the server started
         decodedBody:
           type: string
-          description: "What is inside the body, if that is Base64 or an envelope"
+          description: The content of a body that is Base64 or an envelope
         attributes:
           type: object
           additionalProperties:
             type: string
-          description: "By name, in Base64 if they are binary"
+          description: The message attributes by name; binary values are in Base64
         visibleAt:
           type: string
           format: date-time
@@ -2856,20 +3087,20 @@ components:
         receiveCount:
           type: integer
           format: int32
-          description: How often the message had been received
+          description: The message's receive count at the time of the event
         client:
           type: string
-          description: Address of the client that received the message
+          description: The address of the client that received the message
         deadLetterQueue:
           type: string
-          description: Where the message is now
+          description: The queue that the message was moved to
         attempt:
           type: integer
           format: int32
-          description: "The number of this attempt to push the message, from 1"
+          description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push failed, why nothing was sent, or why subscriptions were skipped. Of several skipped ones, it names the first ten"
+          description: "Why the push failed, why nothing was sent, or why subscriptions were skipped (for at most ten of them)"
       required:
       - account
       - api
@@ -2879,7 +3110,7 @@ components:
       - type
     ExecutorView:
       type: object
-      description: "A thread that runs requests in batches, which share statements and a commit. The numbers are since the start, except `waiting`."
+      description: "A thread that runs requests in batches, which share statements and a commit. All numbers but `waiting` are totals since the server started."
       properties:
         name:
           type: string
@@ -2911,62 +3142,51 @@ components:
       - requests
       - seconds
       - waiting
-    Group:
+    FilterTrial:
       type: object
-      description: A consumer group.
+      description: The result of trying out a filter.
       properties:
-        name:
-          type: string
-        displayName:
-          type: string
-          description: As its owner has chosen it; absent if the API has none
-        deadLettersOf:
-          type: string
-          description: The group whose dead letters it has; absent if it is no dead-letter group
-        enabled:
+        selects:
           type: boolean
-        filter:
-          type: string
-          description: Selects its messages; absent if it gets all
-        maxReceiveCount:
+          description: Whether it selects a message with the given attributes
+        selected:
           type: integer
           format: int32
-          description: Absent if it is that of the queue
-        visible:
+          description: How many of the latest messages it selects
+        tried:
           type: integer
-          format: int64
-          description: Messages that can be received now
-        inFlight:
-          type: integer
-          format: int64
-          description: Messages that were received and are still hidden
-        delayed:
-          type: integer
-          format: int64
-          description: Messages that were never received and are still hidden
+          format: int32
+          description: "How many messages it was tried on, at most 100"
+        messages:
+          type: array
+          description: Previews of the latest ten
+          items:
+            $ref: "#/components/schemas/TriedMessage"
       required:
-      - enabled
-      - name
+      - messages
+      - selected
+      - selects
+      - tried
     Imported:
       type: object
-      description: What became of the lines of a file.
+      description: The result of an import.
       properties:
         sent:
           type: integer
           format: int32
-          description: How many messages are stored now
+          description: How many messages were stored
         refused:
           type: integer
           format: int32
-          description: "How many lines were not sent, because the message was not valid or a duplicate"
+          description: How many lines were not sent because the message was invalid or a duplicate
         refusals:
           type: array
-          description: "The first 1,000 of them, with the reasons"
+          description: "The first 1,000 refused lines, with the reasons"
           items:
             $ref: "#/components/schemas/Refusal"
         leftOut:
           type: array
-          description: "What messages of this queue cannot have, and some lines did"
+          description: The fields that were dropped because this queue does not support them
           items:
             type: string
             enum:
@@ -2979,37 +3199,12 @@ components:
         stoppedAt:
           type: integer
           format: int32
-          description: The first line that was not sent because the database did not respond; absent if all were
+          description: The first line that was not sent because the database did not respond; absent if the import finished
       required:
       - leftOut
       - refusals
       - refused
       - sent
-    Kind:
-      type: object
-      description: Messages that have something in common.
-      properties:
-        source:
-          type: string
-          description: The queue that they were dead-lettered from; absent if they were sent to this one
-        value:
-          type: string
-          description: Of the attribute; absent if they do not have it
-        messages:
-          type: integer
-          format: int32
-        oldest:
-          type: string
-          format: date-time
-          description: When the first of them was sent
-        newest:
-          type: string
-          format: date-time
-          description: When the last of them was sent
-      required:
-      - messages
-      - newest
-      - oldest
     LinkedQueue:
       type: object
       description: "A queue, which need not exist."
@@ -3054,7 +3249,7 @@ components:
         total:
           type: integer
           format: int64
-          description: How many the queue has
+          description: The number of message groups in the queue
         blocked:
           type: integer
           format: int64
@@ -3064,7 +3259,7 @@ components:
           format: date-time
         next:
           type: string
-          description: "As `after`, selects the next page; absent on the last one"
+          description: The `after` parameter for the next page; absent on the last page
       required:
       - blocked
       - groups
@@ -3072,14 +3267,14 @@ components:
       - total
     MessageGroupView:
       type: object
-      description: A message group in a response.
+      description: A message group of a FIFO queue.
       properties:
         name:
           type: string
         messages:
           type: integer
           format: int32
-          description: "How many there are; 1,000 also stands for more"
+          description: "The number of messages, counted up to 1,000"
         first:
           $ref: "#/components/schemas/MessageView"
           description: "The message that comes next. If it is hidden, the group is blocked until it is visible or deleted"
@@ -3092,7 +3287,7 @@ components:
       - name
     MessagePage:
       type: object
-      description: "A page of messages. It may have fewer than asked for, even none, although there are more."
+      description: A page of messages. It may be short or empty even if more follow.
       properties:
         messages:
           type: array
@@ -3101,59 +3296,64 @@ components:
         now:
           type: string
           format: date-time
-          description: The time of the account
+          description: The time on the account's clock
         read:
           type: integer
           format: int32
-          description: How many messages were looked at
+          description: How many messages were examined
         next:
           type: string
-          description: "As `after`, continues the search; absent at its end"
+          description: The `after` parameter that continues the search; absent at its end
       required:
       - messages
       - now
       - read
     MessageView:
       type: object
-      description: A message in a response.
+      description: A message as the console shows it.
       properties:
         id:
           type: string
-          description: As its API shows it
+          description: The ID that clients of its API see
         key:
           type: string
-          description: "Selects the message in requests. Changes when it is received, but older ones remain valid"
+          description: "Identifies the message in requests. It changes with each receive, but older keys remain valid"
         state:
           type: string
-          description: "`visible`, `inFlight`, `delayed`, or `gone` if it is only in the history"
+          description: '`gone` if the message is only in the history'
+          enum:
+          - visible
+          - inFlight
+          - delayed
+          - gone
         body:
           type: string
-          description: "In a list, at most the first 300 characters. Absent if not asked for"
+          description: "In a list, at most the first 300 characters. Absent unless requested"
         decodedBody:
           type: string
-          description: "What is inside the body's Base64 or envelope, as long as `body` at most; absent if it has neither"
+          description: "The content of the body's Base64 or envelope, truncated like `body`; absent if it has neither"
         excerpt:
           type: string
-          description: "In the result of a search, the part of the decoded or original body around the first match"
+          description: "In a search result, the part of the decoded or original body around the first match"
         fields:
           type: object
           additionalProperties:
             type: string
-          description: "In a list, the values of the JSON fields that were asked for, by their paths; 300 characters at most"
+          description: "In a list, the values of the requested JSON fields by path, each at most 300 characters"
         binary:
           type: boolean
-          description: "Whether the body is no text, but Base64"
+          description: Whether `body` is Base64 because the body is not text
         size:
           type: integer
           format: int64
-          description: Of the whole body in bytes
+          description: The size of the whole body in bytes
         sent:
           type: string
           format: date-time
         visibleAt:
           type: string
           format: date-time
-          description: When it becomes or has become visible
+          description: When the message becomes or became visible
         receiveCount:
           type: integer
           format: int32
@@ -3175,37 +3375,26 @@ components:
           description: The queue that it was dead-lettered from
         attributes:
           type: array
-          description: "What its sender attached; absent in a list, like the following"
+          description: The attributes that the sender set; absent in a list
           items:
             $ref: "#/components/schemas/AttributeView"
         systemAttributes:
           type: object
           additionalProperties:
             type: string
-          description: What its API has attached
+          description: The attributes that the API set; absent in a list
         history:
           type: array
-          description: What happened to it; absent if the test tools are off
+          description: "The events of the message; absent in a list, and if the test tools are off"
           items:
             $ref: "#/components/schemas/EventView"
       required:
       - id
       - key
       - state
-    NodeView:
-      type: object
-      properties:
-        address:
-          type: string
-          description: Absent if unknown
-        since:
-          type: string
-          format: date-time
-      required:
-      - since
     OutgoingMessage:
       type: object
-      description: "A message to be sent through any API, in the form in which the console shows messages. What only a stored message has is ignored, so that a message can be sent again as it was shown. Everything can be absent: whether it must be there is up to the API."
+      description: "A message to send through any API, in the form in which the console shows messages. Read-only fields such as the ID are ignored, so an exported message can be sent again unchanged. Each API decides which fields are required."
       properties:
         body:
           type: string
@@ -3217,7 +3406,7 @@ components:
         delay:
           type: integer
           format: int32
-          description: Seconds until it becomes visible; null for the delay of the queue
+          description: Seconds until the message becomes visible; null for the queue's delay
         priority:
           type: integer
           format: int32
@@ -3227,28 +3416,16 @@ components:
           type: string
         deduplicationId:
           type: string
-    OwnerView:
-      type: object
-      properties:
-        account:
-          type: string
-        queues:
-          type: integer
-          format: int64
-          description: How many it has in all APIs and regions
-      required:
-      - account
-      - queues
     PastMessage:
       type: object
-      description: A message as the history knows it.
+      description: A message as recorded in the history.
       properties:
         body:
           type: string
-          description: "Absent if it was sent before the server's start, or so long ago that it is forgotten"
+          description: "Absent if the message was sent before the server started, or has been dropped from the history"
         decodedBody:
           type: string
-          description: "What is inside the body, if that is Base64 or an envelope"
+          description: The content of the body's Base64 or envelope
         messageGroup:
           type: string
         attributes:
@@ -3265,20 +3442,29 @@ components:
       - history
     Problem:
       type: object
-      description: A problem.
+      description: An error in the format of RFC 9457
       properties:
-        about:
+        code:
           type: string
-          description: The field of the response that shows it
-        text:
+          description: Identifies the kind of error for programs
+        status:
+          type: integer
+        title:
           type: string
-          description: "What is wrong, what it leads to and what to do"
+        detail:
+          type: string
+          description: "What is wrong, and how to correct it"
+        instance:
+          type: string
+          description: The path of the request
       required:
-      - about
-      - text
+      - code
+      - detail
+      - status
+      - title
     QueueDetails:
       type: object
-      description: A queue in a response about it alone. Times are in seconds.
+      description: "A queue with its settings, consumer groups and tasks. Durations are in seconds."
       properties:
         api:
           type: string
@@ -3290,13 +3476,13 @@ components:
           type: string
         key:
           type: string
-          description: Identifies it in its account. Differs from the name only in OCI Queue
+          description: Identifies the queue in its account. It differs from the name only in OCI Queue
         fifo:
           type: boolean
         visible:
           type: integer
           format: int64
-          description: "How many messages can be received; absent if not counted yet, like the other counts"
+          description: "How many messages can be received; like the other counts, absent until the queue has been counted"
         inFlight:
           type: integer
           format: int64
@@ -3310,11 +3496,11 @@ components:
         blockedMessageGroups:
           type: integer
           format: int64
-          description: How many message groups wait for a first message that is hidden; only in FIFO queues
+          description: How many message groups are blocked by a hidden first message; only in FIFO queues
         oldest:
           type: string
           format: date-time
-          description: When the oldest message was sent; absent if there is none. It is as long ago in real time as the message is old by the clock of the account
+          description: "When the oldest message was sent; absent if there is none. It is converted from the account's clock to real time, so that it gives the message's age"
         deadLetterQueue:
           type: string
           description: The name of its dead-letter queue
@@ -3326,7 +3512,7 @@ components:
         sent:
           type: integer
           format: int64
-          description: How many messages it got since the start of this server
+          description: How many messages were sent to it since this server started
         received:
           type: integer
           format: int64
@@ -3338,7 +3524,7 @@ components:
         now:
           type: string
           format: date-time
-          description: The time of the account
+          description: The time on the account's clock
         created:
           type: string
           format: date-time
@@ -3367,7 +3553,7 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: "All that clients see, by their names in the API"
+          description: "The attributes that clients see, by their names in the API"
         tags:
           type: object
           additionalProperties:
@@ -3375,10 +3561,10 @@ components:
         groups:
           type: array
           items:
-            $ref: "#/components/schemas/Group"
+            $ref: "#/components/schemas/ConsumerGroupView"
         messageFields:
           type: array
-          description: What its messages can have besides body and attributes
+          description: The message fields that the queue supports besides the body and attributes
           items:
             type: string
             enum:
@@ -3390,12 +3576,12 @@ components:
           uniqueItems: true
         attributeTypes:
           type: array
-          description: The types of message attributes; empty if they have none
+          description: The types of message attributes; empty if attributes are untyped
           items:
             type: string
         tasks:
           type: array
-          description: "What is or was done with many messages lately, the newest first"
+          description: "The latest bulk tasks, newest first"
           items:
             $ref: "#/components/schemas/TaskView"
         redrive:
@@ -3428,7 +3614,7 @@ components:
       - visibilityTimeout
     QueuePage:
       type: object
-      description: A page of the list.
+      description: A page of the queue list.
       properties:
         queues:
           type: array
@@ -3440,13 +3626,13 @@ components:
           description: How many queues there are on all pages
         next:
           type: string
-          description: "As `after`, selects the next page; absent on the last one"
+          description: The `after` parameter for the next page; absent on the last page
       required:
       - queues
       - total
     QueueView:
       type: object
-      description: A queue in a response.
+      description: A queue with its message counts.
       properties:
         api:
           type: string
@@ -3458,13 +3644,13 @@ components:
           type: string
         key:
           type: string
-          description: Identifies it in its account. Differs from the name only in OCI Queue
+          description: Identifies the queue in its account. It differs from the name only in OCI Queue
         fifo:
           type: boolean
         visible:
           type: integer
           format: int64
-          description: "How many messages can be received; absent if not counted yet, like the other counts"
+          description: "How many messages can be received; like the other counts, absent until the queue has been counted"
         inFlight:
           type: integer
           format: int64
@@ -3478,11 +3664,11 @@ components:
         blockedMessageGroups:
           type: integer
           format: int64
-          description: How many message groups wait for a first message that is hidden; only in FIFO queues
+          description: How many message groups are blocked by a hidden first message; only in FIFO queues
         oldest:
           type: string
           format: date-time
-          description: When the oldest message was sent; absent if there is none. It is as long ago in real time as the message is old by the clock of the account
+          description: "When the oldest message was sent; absent if there is none. It is converted from the account's clock to real time, so that it gives the message's age"
         deadLetterQueue:
           type: string
           description: The name of its dead-letter queue
@@ -3494,7 +3680,7 @@ components:
         sent:
           type: integer
           format: int64
-          description: How many messages it got since the start of this server
+          description: How many messages were sent to it since this server started
         received:
           type: integer
           format: int64
@@ -3527,13 +3713,13 @@ components:
         toMove:
           type: integer
           format: int64
-          description: Counted at the start
+          description: The number of messages when the redrive started
         started:
           type: string
           format: date-time
         failure:
           type: string
-          description: "Why it failed, or has left messages in the queue"
+          description: Why it failed or left messages in the queue
       required:
       - moved
       - started
@@ -3545,7 +3731,7 @@ components:
         line:
           type: integer
           format: int32
-          description: "Its number, from 1"
+          description: "The line number, starting at 1"
         message:
           type: string
       required:
@@ -3553,16 +3739,17 @@ components:
       - message
     Replacement:
       type: object
+      description: The result of replacing a message.
       properties:
         id:
           type: string
-          description: As its API shows it; that of the original if it is a duplicate
+          description: "The ID that clients of its API see. For a duplicate, the ID of the original"
         key:
           type: string
-          description: Selects it in requests; absent if it is not in this queue
+          description: Identifies the message in requests; absent if it is not in this queue
         stored:
           type: boolean
-          description: Whether it is in a queue now
+          description: Whether the message is now in a queue
         problem:
           type: string
           description: Why it was not stored; absent if it was
@@ -3571,6 +3758,7 @@ components:
           description: The key of the queue that the new message was sent to
         original:
           type: string
+          description: What happened to the replaced message
           enum:
           - deleted
           - kept
@@ -3583,32 +3771,32 @@ components:
       - stored
     RequestView:
       type: object
-      description: "A request to one of the queue APIs. It has no credentials, signatures, receipt handles or message bodies."
+      description: "A request to one of the queue APIs. It contains no credentials, signatures, receipt handles or message bodies."
       properties:
         number:
           type: integer
           format: int64
-          description: "Its position among all events and requests, taken when it was answered"
+          description: "Its position among all events and requests, assigned when it was answered"
         firstNumber:
           type: integer
           format: int64
-          description: The number of the first of several empty receives that this entry stands for; else `number`
+          description: "If the entry stands for several empty receives, the number of the first; otherwise `number`"
         time:
           type: string
           format: date-time
-          description: "When it was answered, by the clock of its account"
+          description: "When it was answered, by the account's clock"
         account:
           type: string
-          description: That of the caller
+          description: The caller's account
         api:
           type: string
           description: "`SQS`, `SNS` (also for STS), `OCI` or `MNS`"
         action:
           type: string
-          description: "`unknown` if the API has no such action, or refused the request before it had read it"
+          description: "`unknown` if the API has no such action, or refused the request before reading it"
         queue:
           type: string
-          description: "As the request names it, whether or not it exists. For OCI, the display name if it was found, else the OCID"
+          description: "The name in the request, whether or not the queue exists. For OCI, the display name if the queue was found, otherwise the OCID"
         topic:
           type: string
         caller:
@@ -3626,25 +3814,25 @@ components:
           - dropped
         error:
           type: string
-          description: "The code of the error, or of that of the first entry that failed"
+          description: "The error code of the request, or of its first failed entry"
         errorMessage:
           type: string
-          description: "The beginning of its text, without what could be secret"
+          description: "The start of the error message, with possible secrets removed"
         fault:
           type: string
           description: The ID of the fault that hit it
         entries:
           type: integer
           format: int32
-          description: "How many entries a batch had, or how many messages a receive returned"
+          description: "The number of entries in a batch, or of messages that a receive returned"
         failedEntries:
           type: integer
           format: int32
-          description: How many entries of a batch failed
+          description: The number of failed entries in a batch
         count:
           type: integer
           format: int64
-          description: "How many requests this entry stands for. Consecutive empty receives from a queue share one, which describes the latest"
+          description: "How many requests this entry stands for. Consecutive empty receives from a queue share one entry, which describes the latest"
         durationMillis:
           type: integer
           format: int64
@@ -3663,7 +3851,7 @@ components:
       - time
     SearchResult:
       type: object
-      description: "A message, and where it is."
+      description: A message with its queue.
       properties:
         api:
           type: string
@@ -3682,14 +3870,14 @@ components:
           description: Selects the consumer group or dead-letter group in requests; absent if it is the primary one
         consumerGroup:
           type: string
-          description: "The display name of the consumer group, or of that whose dead letter it is; absent if the queue has only one"
+          description: "The display name of the consumer group, or for a dead letter, of the group that it came from; absent if the queue has only one"
         dead:
           type: boolean
           description: Whether it is in a dead-letter queue
         now:
           type: string
           format: date-time
-          description: The time of the account
+          description: The time on the account's clock
         message:
           $ref: "#/components/schemas/MessageView"
       required:
@@ -3703,7 +3891,7 @@ components:
       - region
     SearchResults:
       type: object
-      description: "A page of results. It may have fewer than asked for, even none, although there are more."
+      description: A page of results. It may be short or empty even if more follow.
       properties:
         results:
           type: array
@@ -3716,17 +3904,17 @@ components:
         remaining:
           type: integer
           format: int64
-          description: How many of them are not searched to their end yet
+          description: How many of them have not been searched completely
         next:
           type: string
-          description: "As `after`, continues the search; absent at its end"
+          description: The `after` parameter that continues the search; absent at its end
       required:
       - queues
       - remaining
       - results
     Seconds:
       type: object
-      description: "One value for each second, the oldest first."
+      description: "One value per second, oldest first."
       properties:
         sent:
           type: array
@@ -3745,39 +3933,63 @@ components:
             format: int32
         messages:
           type: array
-          description: "How many were in the queue. With many messages, it changes less often"
+          description: The queue depth. It is updated less often if there are many messages
           items:
             type: integer
             format: int32
         secondsAgo:
           type: integer
           format: int64
-          description: How long ago the last of these seconds was
+          description: The age of the last value
       required:
       - deleted
       - messages
       - received
       - secondsAgo
       - sent
-    Sent:
+    SendResult:
       type: object
-      description: What became of a message that was valid.
+      description: The result of sending a valid message.
       properties:
         id:
           type: string
-          description: As its API shows it; that of the original if it is a duplicate
+          description: "The ID that clients of its API see. For a duplicate, the ID of the original"
         key:
           type: string
-          description: Selects it in requests; absent if it is not in this queue
+          description: Identifies the message in requests; absent if it is not in this queue
         stored:
           type: boolean
-          description: Whether it is in a queue now
+          description: Whether the message is now in a queue
         problem:
           type: string
           description: Why it was not stored; absent if it was
       required:
       - id
       - stored
+    ServerInstance:
+      type: object
+      properties:
+        address:
+          type: string
+          description: Absent if unknown
+        since:
+          type: string
+          format: date-time
+      required:
+      - since
+    ServerProblem:
+      type: object
+      description: A condition that needs attention.
+      properties:
+        about:
+          type: string
+          description: The response field that shows it
+        text:
+          type: string
+          description: "The cause, the consequence and the remedy"
+      required:
+      - about
+      - text
     ServerView:
       type: object
       description: "The server that responds, and its database."
@@ -3792,14 +4004,14 @@ components:
           format: date-time
         problems:
           type: array
-          description: What needs attention
+          description: The conditions that need attention
           items:
-            $ref: "#/components/schemas/Problem"
+            $ref: "#/components/schemas/ServerProblem"
         servers:
           type: array
-          description: "Those that share the database, at least this one"
+          description: "The servers that share the database, including this one"
           items:
-            $ref: "#/components/schemas/NodeView"
+            $ref: "#/components/schemas/ServerInstance"
         waitingConsumers:
           type: integer
           format: int32
@@ -3834,11 +4046,11 @@ components:
       - waitingConsumers
     SubscriptionEvents:
       type: object
-      description: What became of the latest messages for a subscription.
+      description: The latest deliveries to a subscription.
       properties:
         remembered:
           type: boolean
-          description: "False if the test tools are off, without which there are no events"
+          description: "False if the test tools are off, in which case no events are recorded"
         events:
           type: array
           description: "The oldest first, at most 20"
@@ -3856,12 +4068,12 @@ components:
           description: "In SNS, the last part of its ARN"
         label:
           type: string
-          description: "Its name if the subscriber has chosen that, else its queue or endpoint"
+          description: "Its name if the subscriber chose one, otherwise its queue or endpoint"
         endpoint:
           type: string
         format:
           type: string
-          description: How its messages are written
+          description: The format in which messages are delivered
         filter:
           type: string
           description: Its filter policy or tag; absent if it gets all messages
@@ -3870,33 +4082,33 @@ components:
           description: Whether it waits for its confirmation
         note:
           type: string
-          description: Why it gets no messages at all; absent if it does
+          description: Why it gets no messages at all; absent if it gets some
         attributes:
           type: object
           additionalProperties:
             type: string
-          description: "Those that can be set, by their names in the API"
+          description: "The settable attributes, by their names in the API"
         queue:
           $ref: "#/components/schemas/LinkedQueue"
-          description: The subscribed queue; absent if it is an endpoint outside
+          description: The subscribed queue; absent for an external endpoint
         deadLetterQueue:
           $ref: "#/components/schemas/LinkedQueue"
           description: The queue that gets a message when its retries are used up; absent if there is none
         waiting:
           type: integer
           format: int32
-          description: "How many messages it has not got yet, at most 10,000"
+          description: "How many messages wait for delivery, counted up to 10,000"
         failures:
           type: integer
           format: int32
-          description: The largest number of failed attempts of one of them
+          description: The highest number of failed attempts among them
         nextAttempt:
           type: string
           format: date-time
-          description: When one is sent again; absent if there is none
+          description: When the next of them is due; absent if none waits
         failure:
           type: string
-          description: Why the latest push from this server failed; absent if it did not
+          description: Why the latest push from this server failed; absent if it succeeded
         failedSecondsAgo:
           type: integer
           format: int64
@@ -3939,79 +4151,92 @@ components:
           description: Its position among all events and requests. The events of a purge share one
         event:
           $ref: "#/components/schemas/EventView"
-          description: Without its message; absent if it is a request
+          description: "The event, without the message's content; absent for a request"
         request:
           $ref: "#/components/schemas/RequestView"
-          description: Absent if it is an event
+          description: Absent for an event
         messageId:
           type: string
-          description: As the API shows it; absent if unknown
+          description: The ID that clients of the API see; absent if unknown
         excerpt:
           type: string
-          description: "At most 300 characters of the decoded body: its beginning, or the part around what was searched for"
+          description: "At most 300 characters of the decoded body: its beginning, or the part around the match"
         fields:
           type: object
           additionalProperties:
             type: string
-          description: "The values of the JSON fields that were asked for, by their paths; 300 characters at most"
+          description: "The values of the requested JSON fields by path, each at most 300 characters"
       required:
       - number
     TailPage:
       type: object
-      description: "A part of the tail. It may have fewer entries than asked for, even none, although there are more."
+      description: A page of the tail. It may be short or empty even if more entries follow.
       properties:
         entries:
           type: array
-          description: "The oldest first, in either order"
+          description: "Oldest first, whichever order was requested"
           items:
             $ref: "#/components/schemas/TailEntry"
         cursor:
           type: integer
           format: int64
-          description: Everything that happens later has a higher number
+          description: All later entries will have a higher number
         next:
           type: integer
           format: int64
-          description: "Continues in the same order: as `before` if that is `newest`, else as `after`. Absent if nothing is left to read"
+          description: "Continues in the same order: pass it as `before` for `newest`, otherwise as `after`. Absent if nothing is left to read"
         forgotten:
           type: boolean
-          description: "Whether entries that were asked for may have been dropped, because there was no memory for them"
+          description: Whether matching entries may have been dropped to save memory
       required:
       - cursor
       - entries
       - forgotten
     TaskRequest:
       type: object
+      description: An action on all messages that match a filter.
       properties:
         action:
           type: string
           description: As in `changeMessages`
+          enum:
+          - delete
+          - release
+          - redrive
         perSecond:
           type: integer
           format: int32
           description: "The maximum number of messages per second. By default, there is no limit"
+          maximum: 1000000
+          minimum: 1
         start:
           type: boolean
-          description: "Whether to start when all messages are selected; by default, yes"
+          description: "Whether to start as soon as all messages are selected. By default, true"
+      required:
+      - action
     TaskView:
       type: object
-      description: "Something that is done with many messages in the background, in a response."
+      description: "The progress of a bulk task, which changes many messages in the background."
       properties:
         id:
           type: string
         action:
           type: string
-          description: "`delete`, `release` or `redrive`"
+          description: What is done with each message
+          enum:
+          - delete
+          - release
+          - redrive
         status:
           type: string
           description: "`selecting`, `selected`, `running`, `cancelled`, `completed` or `failed`"
         group:
           type: string
-          description: The consumer group whose messages they are
+          description: The consumer group of the messages
         progressed:
           type: string
           format: date-time
-          description: "When something has happened last, by the clock of the service, like `now`"
+          description: "When the task last made progress. Like `now`, it is on the server's clock"
         now:
           type: string
           format: date-time
@@ -4060,7 +4285,7 @@ components:
         now:
           type: string
           format: date-time
-          description: The time of the account
+          description: The time on the account's clock
         created:
           type: string
           format: date-time
@@ -4113,7 +4338,7 @@ components:
         waiting:
           type: integer
           format: int64
-          description: How many messages some subscription has not got yet
+          description: How many messages have not yet been delivered to every subscription
         failing:
           type: array
           description: The labels of the subscriptions whose latest push from this server failed
@@ -4133,7 +4358,7 @@ components:
         process:
           type: integer
           format: int32
-          description: "Absent if it needs none, because it is prepared"
+          description: The backend's process ID; absent for a prepared transaction
         owner:
           type: string
         client:
@@ -4145,31 +4370,6 @@ components:
       - client
       - owner
       - seconds
-    Trial:
-      type: object
-      description: What a filter selects.
-      properties:
-        selects:
-          type: boolean
-          description: Whether it selects a message with the given attributes
-        selected:
-          type: integer
-          format: int32
-          description: How many of the latest messages it selects
-        tried:
-          type: integer
-          format: int32
-          description: "How many these are, at most 100"
-        messages:
-          type: array
-          description: The beginnings of the latest ones
-          items:
-            $ref: "#/components/schemas/TriedMessage"
-      required:
-      - messages
-      - selected
-      - selects
-      - tried
     TriedMessage:
       type: object
       properties:
@@ -4185,7 +4385,7 @@ components:
       - selected
     UserView:
       type: object
-      description: Who is logged in.
+      description: A logged-in user.
       properties:
         name:
           type: string
@@ -4223,27 +4423,27 @@ components:
     InvalidRequest:
       description: The request cannot be served as it is. Nothing was changed
       content:
-        application/json:
+        application/problem+json:
           schema:
-            $ref: "#/components/schemas/Error"
+            $ref: "#/components/schemas/Problem"
     NoSuchTopic:
       description: There is no such topic or subscription
       content:
-        application/json:
+        application/problem+json:
           schema:
-            $ref: "#/components/schemas/Error"
+            $ref: "#/components/schemas/Problem"
     NoSuchQueue:
       description: There is no such queue or consumer group
       content:
-        application/json:
+        application/problem+json:
           schema:
-            $ref: "#/components/schemas/Error"
+            $ref: "#/components/schemas/Problem"
     NoSuchTask:
       description: "There is no such queue, or it has no such task"
       content:
-        application/json:
+        application/problem+json:
           schema:
-            $ref: "#/components/schemas/Error"
+            $ref: "#/components/schemas/Problem"
   parameters:
     State:
       name: state

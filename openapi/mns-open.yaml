@@ -72,7 +72,7 @@ paths:
         example: team
       - name: Tag.1.Value
         in: query
-        description: "At most 128 characters. In a filter, an absent value stands for any"
+        description: "At most 128 characters. In a filter, an absent value matches any value"
         required: false
         schema:
           type: string
@@ -313,7 +313,7 @@ paths:
           - ListQueue
       - name: QueueName
         in: query
-        description: The beginning of their names
+        description: A name prefix
         required: false
         schema:
           type: string
@@ -332,19 +332,19 @@ paths:
           type: string
       - name: Tag.1.Value
         in: query
-        description: "At most 128 characters. In a filter, an absent value stands for any"
+        description: "At most 128 characters. In a filter, an absent value matches any value"
         required: false
         schema:
           type: string
       - name: PageNum
         in: query
-        description: "From 1, the default, to 100000000. Other numbers count as the nearest of these"
+        description: "From 1, the default, to 100000000. Other numbers are clamped to this range"
         required: false
         schema:
           type: integer
       - name: PageSize
         in: query
-        description: "From 10 to 50, the default. Other numbers count as the nearest of these"
+        description: "From 10 to 50, the default. Other numbers are clamped to this range"
         required: false
         schema:
           type: integer
@@ -454,7 +454,7 @@ paths:
           type: string
       - name: Tag.1.Value
         in: query
-        description: "At most 128 characters. In a filter, an absent value stands for any"
+        description: "At most 128 characters. In a filter, an absent value matches any value"
         required: false
         schema:
           type: string
@@ -616,14 +616,14 @@ paths:
           - ListTopic
       - name: TopicName
         in: query
-        description: The beginning of their names
+        description: A name prefix
         required: false
         schema:
           type: string
         example: billing
       - name: TopicType
         in: query
-        description: "`normal`, or `fifo`, of which there are none"
+        description: "`normal`, or `fifo`, which matches no topic"
         required: false
         schema:
           type: string
@@ -638,19 +638,19 @@ paths:
           type: string
       - name: Tag.1.Value
         in: query
-        description: "At most 128 characters. In a filter, an absent value stands for any"
+        description: "At most 128 characters. In a filter, an absent value matches any value"
         required: false
         schema:
           type: string
       - name: PageNum
         in: query
-        description: "From 1, the default, to 100000000. Other numbers count as the nearest of these"
+        description: "From 1, the default, to 100000000. Other numbers are clamped to this range"
         required: false
         schema:
           type: integer
       - name: PageSize
         in: query
-        description: "From 10 to 50, the default. Other numbers count as the nearest of these"
+        description: "From 10 to 50, the default. Other numbers are clamped to this range"
         required: false
         schema:
           type: integer
@@ -966,21 +966,21 @@ paths:
           - ListSubscriptionByTopic
       - name: TopicName
         in: query
-        description: "The name of their topic. Default: all topics"
+        description: "The topic name. Default: all topics"
         required: false
         schema:
           type: string
         example: billing
       - name: SubscriptionName
         in: query
-        description: The beginning of their names
+        description: A name prefix
         required: false
         schema:
           type: string
         example: to-queue
       - name: EndpointType
         in: query
-        description: The kind of their endpoints
+        description: The endpoint type
         required: false
         schema:
           type: string
@@ -997,19 +997,19 @@ paths:
           - kafka
       - name: EndpointValue
         in: query
-        description: Their endpoint. A queue can also be given by its name
+        description: The endpoint. A queue can also be given by its name
         required: false
         schema:
           type: string
       - name: PageNum
         in: query
-        description: "From 1, the default, to 100000000. Other numbers count as the nearest of these"
+        description: "From 1, the default, to 100000000. Other numbers are clamped to this range"
         required: false
         schema:
           type: integer
       - name: PageSize
         in: query
-        description: "From 10 to 50, the default. Other numbers count as the nearest of these"
+        description: "From 10 to 50, the default. Other numbers are clamped to this range"
         required: false
         schema:
           type: integer
@@ -1126,7 +1126,7 @@ paths:
         example: stage
       - name: Tag.1.Value
         in: query
-        description: "At most 128 characters. In a filter, an absent value stands for any"
+        description: "At most 128 characters. In a filter, an absent value matches any value"
         required: false
         schema:
           type: string
@@ -1237,7 +1237,7 @@ components:
       - Success
     DlqPolicyData:
       type: object
-      description: A dead-letter policy. One that is off has no other members.
+      description: A dead-letter policy. A disabled one has no other members.
       properties:
         Enabled:
           type: boolean
@@ -1383,10 +1383,10 @@ components:
           description: '`normal` or `fifo`'
         QueueUrl:
           type: string
-          description: The address of the queue in the API of 2015
+          description: The queue's URL in the 2015 API
         QueueInternalUrl:
           type: string
-          description: The same
+          description: The same as `QueueUrl`
         CreateTime:
           type: integer
           format: int64
@@ -1459,7 +1459,7 @@ components:
           type: string
         SubscriptionURL:
           type: string
-          description: The address of the subscription in the API of 2015
+          description: The subscription's URL in the 2015 API
         TopicName:
           type: string
         TopicOwner:
@@ -1551,10 +1551,10 @@ components:
           description: Always `normal`
         TopicUrl:
           type: string
-          description: The address of the topic in the API of 2015
+          description: The topic's URL in the 2015 API
         TopicInnerUrl:
           type: string
-          description: The same
+          description: The same as `TopicUrl`
         CreateTime:
           type: integer
           format: int64

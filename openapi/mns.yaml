@@ -678,7 +678,7 @@ paths:
       tags:
       - Messages
       summary: Peek at a message
-      description: "Returns what a receive would get now, without changing it. If there is no message, the response is 404."
+      description: "Returns the message that a receive would get now, without changing it. If there is no message, the response is 404."
       operationId: PeekMessage
       parameters:
       - $ref: "#/components/parameters/Version"
@@ -1944,7 +1944,7 @@ components:
       properties:
         Code:
           type: string
-          description: What clients distinguish errors by
+          description: The code by which clients distinguish errors
         Message:
           type: string
           description: For humans. May change
@@ -2133,7 +2133,7 @@ components:
           minLength: 1
         MessageTag:
           type: string
-          description: What subscriptions filter by
+          description: The tag that subscriptions filter by
           maxLength: 16
           minLength: 0
         UserProperties:
@@ -2142,7 +2142,7 @@ components:
           $ref: "#/components/schemas/SystemProperties"
         MessageGroupId:
           type: string
-          description: "Stored and returned, but has no effect"
+          description: Required for delivery to subscribed FIFO queues. Otherwise it is only stored and returned
       required:
       - MessageBody
       xml:
@@ -2202,7 +2202,7 @@ components:
           minimum: 0
         LoggingEnabled:
           type: string
-          description: "In any case. It is stored, but has no effect"
+          description: "Case-insensitive. It is stored, but has no effect"
           enum:
           - "True"
           - "False"
@@ -2602,7 +2602,7 @@ components:
           minimum: 1024
         LoggingEnabled:
           type: string
-          description: "In any case. It is stored, but has no effect"
+          description: "Case-insensitive. It is stored, but has no effect"
           enum:
           - "True"
           - "False"

@@ -1646,7 +1646,7 @@ components:
   schemas:
     Capability:
       type: object
-      description: A capability. It has the fields for the primary consumer group that it was added with.
+      description: A capability. Its fields for the primary consumer group show the values with which the capability was added.
       properties:
         type:
           type: string
@@ -1964,7 +1964,7 @@ components:
       - receipt
     DeleteMessagesResult:
       type: object
-      description: "The result of DeleteMessages, with an entry for each of the request, in its order."
+      description: "The result of DeleteMessages, with one entry for each request entry, in the same order."
       properties:
         serverFailures:
           type: integer
@@ -2227,7 +2227,7 @@ components:
       - items
     QueueStats:
       type: object
-      description: The body of GetStats. The IDs are there if the request has named them.
+      description: The body of GetStats. The IDs are present only if the request named them.
       properties:
         queue:
           $ref: "#/components/schemas/Stats"
@@ -2307,7 +2307,7 @@ components:
       - timeUpdated
     Stats:
       type: object
-      description: The number and the size of some messages.
+      description: Message counts and their total size.
       properties:
         visibleMessages:
           type: integer
@@ -2324,7 +2324,7 @@ components:
       - visibleMessages
     UpdateConsumerGroupDetails:
       type: object
-      description: The body of UpdateConsumerGroup. What is null stays unchanged.
+      description: The body of UpdateConsumerGroup. Fields that are absent or null stay unchanged.
       properties:
         displayName:
           type: string
@@ -2390,7 +2390,7 @@ components:
       - visibilityInSeconds
     UpdateMessagesResult:
       type: object
-      description: "The result of UpdateMessages, with an entry for each of the request, in its order."
+      description: "The result of UpdateMessages, with one entry for each request entry, in the same order."
       properties:
         serverFailures:
           type: integer
@@ -2424,7 +2424,7 @@ components:
           type: string
     UpdateQueueDetails:
       type: object
-      description: The body of UpdateQueue. What is null stays unchanged.
+      description: The body of UpdateQueue. Fields that are absent or null stay unchanged.
       properties:
         displayName:
           type: string
@@ -2538,7 +2538,7 @@ components:
       - timeStarted
     WorkRequestError:
       type: object
-      description: "Why a work request has failed. Only its shape matters, because none fails."
+      description: "An error of a work request. None is ever returned, because work requests never fail."
       properties:
         code:
           type: string

@@ -32,16 +32,16 @@ paths:
       - Events
       summary: Shows what happened to messages
       description: |-
-        Returns the selected events since the last reset of the account. With `atLeast` it responds as soon as there are so many, past ones included. With `exactly` it then waits until the account is quiet, and counts again. A failed check says what came instead, and where the messages are now. An unknown queue, consumer group, topic or subscription is a failure, also of a list or a stream. With `Accept: text/event-stream`, it sends the events as they happen.
+        Returns the selected events since the account's last reset. With `atLeast`, it responds as soon as there are that many, including past ones. With `exactly`, it then waits until the account is quiet and counts again. A failed check says what happened instead, and where the messages are now. An unknown queue, consumer group, topic or subscription fails the request, even a plain list or a stream. With `Accept: text/event-stream`, it streams the events as they happen.
 
-        No request changes a message. The latest events are in memory, up to `POLYQUEUE_HISTORY_SIZE`.
+        This request never changes a message. The latest events are kept in memory, up to `POLYQUEUE_HISTORY_SIZE`.
 
-        Events can also be selected by a field of a JSON body, such as `body.customer.id=42`, and by a message attribute, such as `attribute.color=red`. Bodies match as they are, inside Base64, and inside the envelopes of SNS, MNS, CloudEvents and Celery.
+        Events can also be selected by a field of a JSON body, such as `body.customer.id=42`, and by a message attribute, such as `attribute.color=red`. Bodies are matched as they are, inside Base64, and inside the envelopes of SNS, MNS, CloudEvents and Celery.
       operationId: findEvents
       parameters:
       - name: after
         in: query
-        description: "Cursor of an earlier response. Only later events count, whether before or after a reset"
+        description: "The cursor of an earlier response. Only later events count, regardless of resets"
         required: false
         schema:
           type:
@@ -51,32 +51,34 @@ paths:
         example: 0
       - name: atLeast
         in: query
-        description: How many events are expected at least; 1 if only `wait` is given
+        description: The minimum number of events; 1 if only `wait` is given
         required: false
         schema:
           type:
           - integer
           - "null"
           format: int32
+          minimum: 1
       - name: exactly
         in: query
-        description: How many events are expected; 0 for none
+        description: The exact number of events; 0 for none
         required: false
         schema:
           type:
           - integer
           - "null"
           format: int32
+          minimum: 0
       - name: wait
         in: query
-        description: "The longest time to wait for so many, such as `5s` or `200ms`, up to 10 minutes"
+        description: "The longest time to wait for that many, such as `5s` or `200ms`, up to 10 minutes"
         required: false
         schema:
           type: string
           default: 0s
       - name: settle
         in: query
-        description: "How long `exactly` waits for the account to be quiet. The time starts again whenever a message is received, until `wait` is over once more"
+        description: "How long `exactly` waits for the account to become quiet. The time restarts whenever a message is received, for at most another `wait`"
         required: false
         schema:
           type: string
@@ -148,13 +150,13 @@ paths:
         "408":
           description: Fewer events than expected
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: "More events than expected, or the check could not have failed"
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
   /_polyqueue/queues/{queue}/idle:
@@ -211,13 +213,13 @@ paths:
         "408":
           description: "Messages are left, and the text says where they are"
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/NotIdle"
         "409":
           description: "There is no such queue, or the application uses another account"
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
   /_polyqueue/requests:
@@ -226,14 +228,14 @@ paths:
       - Requests
       summary: Shows the requests to the queue APIs
       description: |-
-        Returns the selected ones that were answered since the last reset of the account, refused ones included. With `atLeast` it responds as soon as there are so many, past ones included. With `exactly` it then waits until the account is quiet, and counts again. A failed check says what came instead.
+        Returns the selected requests that were answered since the account's last reset, including refused ones. With `atLeast`, it responds as soon as there are that many, including past ones. With `exactly`, it then waits until the account is quiet and counts again. A failed check says which requests came instead.
 
-        The latest requests are in memory, without credentials, signatures, receipt handles and message bodies. Consecutive empty receives from a queue share one entry, and checks go by its `count`.
+        The latest requests are kept in memory, without credentials, signatures, receipt handles or message bodies. Consecutive empty receives from a queue share one entry, and checks use its `count`.
       operationId: findRequests
       parameters:
       - name: after
         in: query
-        description: "Cursor of an earlier response. Only later requests count, whether before or after a reset"
+        description: "The cursor of an earlier response. Only later requests count, regardless of resets"
         required: false
         schema:
           type:
@@ -243,32 +245,34 @@ paths:
         example: 0
       - name: atLeast
         in: query
-        description: How many requests are expected at least; 1 if only `wait` is given
+        description: The minimum number of requests; 1 if only `wait` is given
         required: false
         schema:
           type:
           - integer
           - "null"
           format: int32
+          minimum: 1
       - name: exactly
         in: query
-        description: How many requests are expected; 0 for none
+        description: The exact number of requests; 0 for none
         required: false
         schema:
           type:
           - integer
           - "null"
           format: int32
+          minimum: 0
       - name: wait
         in: query
-        description: "The longest time to wait for so many, such as `5s` or `200ms`, up to 10 minutes"
+        description: "The longest time to wait for that many, such as `5s` or `200ms`, up to 10 minutes"
         required: false
         schema:
           type: string
           default: 0s
       - name: settle
         in: query
-        description: "How long `exactly` waits for the account to be quiet. The time starts again whenever a message is received, until `wait` is over once more"
+        description: "How long `exactly` waits for the account to become quiet. The time restarts whenever a message is received, for at most another `wait`"
         required: false
         schema:
           type: string
@@ -325,13 +329,13 @@ paths:
         "408":
           description: Fewer requests than expected
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: "More requests than expected, or the check could not have failed"
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
   /_polyqueue/faults:
@@ -357,11 +361,11 @@ paths:
     post:
       tags:
       - Faults
-      summary: Makes requests fail
+      summary: Injects a fault
       description: |-
-        Applies to the next requests of the account, to any of the three APIs that have the action and the error. If several faults match a request, the one that was added first applies. A fault for receives also hits those that already wait for messages.
+        It applies to the account's next requests, in every API that has the given action and error. If several faults match a request, the oldest one applies. A fault for receives also hits long polls that are already waiting.
 
-        Exactly one of `error`, `drop`, `duplicate` and `reorder` says what happens, or only `delay`.
+        Specify exactly one of `error`, `drop`, `duplicate` and `reorder`, with an optional `delay`, or only a `delay`.
       operationId: addFault
       parameters:
       - name: account
@@ -426,7 +430,7 @@ paths:
     delete:
       tags:
       - Faults
-      summary: Ends all faults
+      summary: Removes all faults
       operationId: removeFaults
       parameters:
       - name: account
@@ -443,12 +447,12 @@ paths:
       tags:
       - Faults
       summary: "Shows a fault, or waits for it to hit"
-      description: "With `hits` or `wait` it responds as soon as the fault has hit so many requests, past ones included, and these have been answered. A failed check says which requests came instead."
+      description: "With `hits` or `wait`, it responds as soon as the fault has hit that many requests, including past ones, and they have been answered. A failed check says which requests came instead."
       operationId: getFault
       parameters:
       - name: id
         in: path
-        description: ID from `addFault`
+        description: The ID from `addFault`
         required: true
         schema:
           type: string
@@ -462,6 +466,7 @@ paths:
           - integer
           - "null"
           format: int32
+          minimum: 1
       - name: wait
         in: query
         description: "The longest time to wait, such as `5s` or `200ms`, up to 10 minutes"
@@ -485,24 +490,24 @@ paths:
         "404":
           description: There is no such fault
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
         "408":
           description: Fewer hits than expected
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
     delete:
       tags:
       - Faults
-      summary: Ends a fault
+      summary: Removes a fault
       operationId: removeFault
       parameters:
       - name: id
         in: path
-        description: ID from `addFault`
+        description: The ID from `addFault`
         required: true
         schema:
           type: string
@@ -520,8 +525,8 @@ paths:
     post:
       tags:
       - Faults
-      summary: Checks that every fault has hit
-      description: "Fails if one with `times` has hit no request since the last reset, even if it has expired since: its test has not tested what it was written for. Faults that were removed do not count. Before it fails, it waits until the account is quiet, as an exact check does."
+      summary: Checks that every fault has hit a request
+      description: "Fails if a fault with `times` has hit none since the last reset, even if it has expired, because its test then did not exercise the failure. Removed faults do not count. Before failing, it waits until the account is quiet, as an exact check does."
       operationId: verifyFaults
       parameters:
       - name: account
@@ -536,7 +541,7 @@ paths:
         "409":
           description: A fault has hit nothing
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
   /_polyqueue/clock:
@@ -544,7 +549,7 @@ paths:
       tags:
       - Clock
       summary: Shows the time of an account
-      description: "Each account has its own clock, which all times of its queues, messages and topics follow. After an hour without requests to the test tools, it shows real time again. A restart keeps it, but servers that are running do not share their clocks."
+      description: "Each account has its own clock, which its queues, messages and topics follow. The clock returns to real time after an hour without requests to the test tools. It survives a restart, but running servers do not share their clocks."
       operationId: getClock
       parameters:
       - name: account
@@ -563,8 +568,8 @@ paths:
     delete:
       tags:
       - Clock
-      summary: Returns to real time
-      description: "Messages that were visible stay visible. Delayed messages and those in flight stay hidden for as long as they had left, unless the clock was frozen and has fallen behind. If it was ahead, receipt handles of MNS from before are void, because they name the time when their message is visible again."
+      summary: Returns the clock to real time
+      description: "Visible messages stay visible. Delayed and in-flight messages stay hidden for their remaining time, unless the clock was frozen and has fallen behind. If the clock was ahead, earlier MNS receipt handles become invalid, because they contain the time when the message becomes visible again."
       operationId: resetClock
       parameters:
       - name: account
@@ -584,7 +589,7 @@ paths:
     get:
       tags:
       - Clock
-      summary: "Tells what an advance would do, without moving the clock"
+      summary: "Shows what an advance would do, without moving the clock"
       operationId: previewAdvance
       parameters:
       - name: by
@@ -613,8 +618,8 @@ paths:
     post:
       tags:
       - Clock
-      summary: Lets time pass
-      description: "Moves the clock forward. Responds when everything has happened that is due by then: delayed messages and messages in flight are visible, and waiting receivers have got them. Expired messages are gone. Pushes of topics were attempted, each at its time."
+      summary: Moves the clock forward
+      description: "Responds once everything that was due by the new time has happened: delayed and in-flight messages have become visible and reached waiting receivers, expired messages are gone, and topic pushes were attempted at their due times."
       operationId: advanceClock
       parameters:
       - name: account
@@ -634,6 +639,7 @@ paths:
                   by: 15m
               refusedWithoutDuration:
                 value: {}
+        required: true
       responses:
         "200":
           description: OK
@@ -648,7 +654,7 @@ paths:
       tags:
       - Clock
       summary: Advances the clock until a message is dead-lettered
-      description: "Waits for a delivery, gives the consumer time to delete the message unless it releases it, advances the clock to the end of the visibility timeout, and repeats that. The message may be sent, received and even dead-lettered before the call, unless another was sent after that."
+      description: "Repeats three steps: waits for a delivery, gives the consumer time to delete or release the message, and advances the clock to the end of the visibility timeout. The message may have been sent, received and even dead-lettered before the call, unless another message was sent after that."
       operationId: advanceUntilDeadLettered
       parameters:
       - name: account
@@ -668,6 +674,7 @@ paths:
                   queue: retried
               refusedWithoutQueue:
                 value: {}
+        required: true
       responses:
         "200":
           description: A message was dead-lettered
@@ -678,13 +685,13 @@ paths:
         "408":
           description: Nobody has received the message in time
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: "The message was deleted, or the queue has no dead-letter queue"
           content:
-            application/json:
+            application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
         "400":
@@ -693,8 +700,8 @@ paths:
     post:
       tags:
       - Clock
-      summary: Stops the clock
-      description: It then moves only when it is advanced. Receives that wait for messages end in real time.
+      summary: Freezes the clock
+      description: It then moves only when it is advanced. Long polls still time out in real time.
       operationId: freezeClock
       parameters:
       - name: account
@@ -714,7 +721,7 @@ paths:
     post:
       tags:
       - Clock
-      summary: Lets a stopped clock continue from the time that it shows
+      summary: Lets a frozen clock continue from the time that it shows
       operationId: resumeClock
       parameters:
       - name: account
@@ -735,7 +742,7 @@ paths:
       tags:
       - Accounts
       summary: Creates an account
-      description: "It has the queues that the server's files declare for the default accounts, and those of the body. It is deleted when neither the test tools nor an API have been used with it for an hour."
+      description: "It gets the queues that the server's queue files declare for the default accounts, and those in the request body. It is deleted after an hour without requests to the test tools or to an API."
       operationId: createAccount
       requestBody:
         content:
@@ -762,7 +769,7 @@ paths:
     get:
       tags:
       - Accounts
-      summary: Shows an account with the queues that exist now
+      summary: Shows an account and its current queues
       operationId: getAccount
       parameters:
       - name: account
@@ -785,7 +792,7 @@ paths:
       tags:
       - Accounts
       summary: Declares queues in an account
-      description: "For applications whose credentials cannot be changed. Creates what is missing and changes what differs, and a reset creates it again if it was deleted. Replaces an earlier declaration, but deletes nothing."
+      description: "Use this for applications whose credentials cannot be changed. Missing queues are created, differing ones are changed, and a reset recreates deleted ones. The declaration replaces an earlier one, but deletes nothing."
       operationId: declareQueues
       parameters:
       - name: account
@@ -820,7 +827,7 @@ paths:
       tags:
       - Accounts
       summary: Deletes everything in an account
-      description: "Deletes all queues, topics, tasks, faults and snapshots, and returns the clock to real time. Receives that wait for messages fail. If the server has created queues in this account when it started, it creates them again."
+      description: "Deletes all queues, topics, tasks, faults and snapshots, and returns the clock to real time. Waiting receives fail. Queues that the server created in this account at startup are created again."
       operationId: deleteAccount
       parameters:
       - name: account
@@ -840,12 +847,12 @@ paths:
       tags:
       - Accounts
       summary: Empties an account for the next test
-      description: "Ends all faults, and waits until no message is in flight; consumers get no new messages meanwhile. Then removes all messages, deduplication IDs, pushes and snapshots, and returns the clock to real time. Queues, consumer groups, topics, subscriptions and waiting receives remain, and declared ones that were deleted are created again. Checks then see only later events and requests."
+      description: "Ends all faults, and waits until no message is in flight; consumers get no new messages meanwhile. Then removes all messages, deduplication IDs, pushes and snapshots, and returns the clock to real time. Queues, consumer groups, topics, subscriptions and waiting receives remain, and deleted ones are created again if they were declared. Checks then see only later events and requests."
       operationId: resetAccount
       parameters:
       - name: wait
         in: query
-        description: "The longest time to wait for messages in flight, such as `5s` or `200ms`"
+        description: "The longest time to wait for in-flight messages, such as `5s` or `200ms`"
         required: false
         schema:
           type: string
@@ -887,8 +894,8 @@ paths:
     post:
       tags:
       - Accounts
-      summary: Keeps what an account has
-      description: "Keeps all queues with their settings, tags, consumer groups and messages, and all topics with their subscriptions. Replaces a snapshot with the same name. The snapshots of an account are deleted after an hour without requests to the test tools."
+      summary: Takes a snapshot of an account
+      description: "It contains all queues with their settings, tags, consumer groups and messages, and all topics with their subscriptions. It replaces a snapshot with the same name. An account's snapshots are deleted after an hour without requests to the test tools."
       operationId: keepSnapshot
       parameters:
       - name: name
@@ -897,6 +904,7 @@ paths:
         required: true
         schema:
           type: string
+          pattern: "[A-Za-z0-9._-]{1,80}"
         example: base
       - name: account
         in: query
@@ -939,8 +947,8 @@ paths:
     post:
       tags:
       - Accounts
-      summary: Returns an account to a snapshot
-      description: "Afterwards, the account has exactly the queues, messages and topics of the snapshot, whatever has happened since. Delays, visibility timeouts and retention periods go on from where they were. Events since the snapshot are forgotten. Receipt handles from before are void."
+      summary: Restores a snapshot
+      description: "Afterwards, the account has exactly the snapshot's queues, messages and topics. Delays, visibility timeouts and retention periods resume where they were. Events since the snapshot are discarded, and earlier receipt handles become invalid."
       operationId: restoreSnapshot
       parameters:
       - name: name
@@ -969,8 +977,8 @@ paths:
     get:
       tags:
       - Events
-      summary: Tells what has happened in an account
-      description: "The text has the latest events and requests since the last reset, the messages that are left, and a link to the console."
+      summary: Reports what has happened in an account
+      description: "The text lists the latest events and requests since the last reset and the remaining messages, and links to the console."
       operationId: getReport
       parameters:
       - name: account
@@ -1011,19 +1019,19 @@ components:
       properties:
         message:
           type: string
-          description: Several lines for people
+          description: Human-readable text of several lines
       required:
       - message
     AccountView:
       type: object
-      description: "An account, with credentials that select it. If an API has keys, they decide instead."
+      description: "An account and the credentials that select it. If keys are configured for an API, the key determines the account instead."
       properties:
         account:
           type: string
           description: "12 digits, or `default`"
         region:
           type: string
-          description: The region of its SQS queues if they all have the same; else that of declared ones that name none
+          description: The region of its SQS queues if they share one; otherwise the default region for declared queues
         accessKeyId:
           type: string
           description: For SQS and MNS
@@ -1048,10 +1056,12 @@ components:
       properties:
         by:
           type: string
-          description: "How far, such as `90s`, `15m`, `14d` or `PT15M`. A number is in seconds"
+          description: "How far to move the clock, such as `90s`, `15m`, `14d` or `PT15M`. A plain number means seconds"
+      required:
+      - by
     Advanced:
       type: object
-      description: What has happened.
+      description: The result of advancing the clock.
       properties:
         now:
           type: string
@@ -1059,11 +1069,11 @@ components:
         visible:
           type: integer
           format: int64
-          description: Messages that were delayed or in flight became visible
+          description: The number of delayed or in-flight messages that became visible
         expired:
           type: integer
           format: int64
-          description: Messages were removed because their retention period was over
+          description: The number of messages that were removed because their retention period ended
       required:
       - expired
       - now
@@ -1074,89 +1084,76 @@ components:
         deliveries:
           type: integer
           format: int32
-          description: How often the message was received before
+          description: How often the message was received before it was dead-lettered
         event:
           $ref: "#/components/schemas/EventView"
           description: Its `deadLettered` event
       required:
       - deliveries
       - event
-    Error:
-      type: object
-      properties:
-        code:
-          type: string
-        message:
-          type: string
-        status:
-          type: integer
-      required:
-      - code
-      - message
-      - status
     EventView:
       type: object
-      description: An event in a response.
+      description: An event in the life of a message.
       properties:
         number:
           type: integer
           format: int64
-          description: Grows with every event and request
+          description: Its position among all events and requests
         type:
           type: string
-          description: "What happened in a queue: `sent` (also the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`; or in a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time
-          description: By the clock of the account
+          description: By the account's clock
         api:
           type: string
-          description: "The API that the queue or the topic belongs to: `SQS`, `SNS`, `OCI` or `MNS`"
+          description: "The API of the queue or topic: `SQS`, `SNS`, `OCI` or `MNS`"
         account:
           type: string
         region:
           type: string
         queue:
           type: string
-          description: Absent in events of topics. The dead-letter queue of an OCI queue has its name followed by `-dlq`
+          description: The queue's name; absent in topic events. An OCI dead-letter queue has its source queue's name followed by `-dlq`
         queueKey:
           type: string
-          description: "Selects the queue in the console's requests: its name, or the last part of its OCID"
+          description: "Identifies the queue in console requests: its name, or the last part of its OCID"
         consumerGroup:
           type: string
-          description: "In OCI, the display name of the consumer group, or of that whose dead-letter queue it is. Absent if a message was sent to several"
+          description: "In OCI, the consumer group's display name, also for events in its dead-letter queue. Absent if the message was sent to several"
         consumerGroups:
           type: array
-          description: "Those that a message was sent to, if there are several"
+          description: "The consumer groups that the message was sent to, if there are several"
           items:
             type: string
         topic:
           type: string
         subscription:
           type: string
-          description: "The name of the one that the message was pushed to, or of the only one that was skipped or selected by the request. In SNS, the last part of its ARN"
+          description: "The subscription's name, if a push or skip concerns exactly one subscription or the request selects one. In SNS, the last part of its ARN"
         subscriptionName:
           type: string
-          description: "What people call that subscription: in SNS, the name of its queue or else its endpoint"
+          description: "A readable name for that subscription: in SNS, its queue's name or else its endpoint"
         endpoint:
           type: string
-          description: "That of the subscription, without a password"
+          description: "The subscription's endpoint, without a password"
         messageId:
           type: string
-          description: As the API shows it; absent if unknown
+          description: The ID as the API shows it; absent if unknown
         messageGroup:
           type: string
         body:
           type: string
-          description: Absent if the message was sent before the server's start
+          description: Absent if the message was sent before the server started
         decodedBody:
           type: string
-          description: "What is inside the body, if that is Base64 or an envelope"
+          description: The content of a body that is Base64 or an envelope
         attributes:
           type: object
           additionalProperties:
             type: string
-          description: "By name, in Base64 if they are binary"
+          description: The message attributes by name; binary values are in Base64
         visibleAt:
           type: string
           format: date-time
@@ -1164,20 +1161,20 @@ components:
         receiveCount:
           type: integer
           format: int32
-          description: How often the message had been received
+          description: The message's receive count at the time of the event
         client:
           type: string
-          description: Address of the client that received the message
+          description: The address of the client that received the message
         deadLetterQueue:
           type: string
-          description: Where the message is now
+          description: The queue that the message was moved to
         attempt:
           type: integer
           format: int32
-          description: "The number of this attempt to push the message, from 1"
+          description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push failed, why nothing was sent, or why subscriptions were skipped. Of several skipped ones, it names the first ten"
+          description: "Why the push failed, why nothing was sent, or why subscriptions were skipped (for at most ten of them)"
       required:
       - account
       - api
@@ -1195,7 +1192,7 @@ components:
             $ref: "#/components/schemas/EventView"
         cursor:
           type: string
-          description: The value of `after` that selects later events only
+          description: The value of `after` that selects only later events
       required:
       - cursor
       - events
@@ -1213,104 +1210,126 @@ components:
       properties:
         action:
           type: string
-          description: The name of the action that it happens to. It also happens to the batch form of that action
+          description: "The action to hit, including its batch form"
         queue:
           type: string
-          description: The name of the queue that it happens to
+          description: The name of the queue whose requests to hit
+          maxLength: 256
+          minLength: 0
         topic:
           type: string
-          description: "The name of the topic that it happens to. It hits requests such as `Publish`, not the pushes that follow"
+          description: "The name of the topic whose requests to hit, such as `Publish`. The pushes that follow are not affected"
+          maxLength: 256
+          minLength: 0
         error:
           type:
           - string
           - boolean
-          description: "The code of the error with which requests fail, or `true` for one that the SDKs of each API do not retry"
+          description: "The error code that requests fail with, or `true` for an error that the API's SDKs do not retry"
         entries:
           type: integer
           format: int32
-          description: Lets only so many entries at the beginning of a batch fail with the error. The others are done. A request for one message counts as a batch of one
+          description: "Fails only this many entries at the start of a batch, and carries out the others. A request for a single message counts as a batch of one"
+          minimum: 1
         delay:
           type: string
-          description: "How long requests take longer, or messages are held back"
+          description: "How long requests are delayed, or messages are held back"
         drop:
           type: string
-          description: '`before` or `after-commit`'
+          description: "When to close the connection: `before` or `after-commit`"
+          enum:
+          - before
+          - after-commit
         duplicate:
           type: boolean
           description: Whether received messages are delivered again
         reorder:
           type: boolean
-          description: Whether messages are received in another order
+          description: Whether messages are delivered out of order
         times:
           type: integer
           format: int32
-          description: How many requests it happens to
+          description: How many requests to hit
+          minimum: 1
         probability:
           type: number
           format: double
-          description: "How likely it happens to each request, up to 1"
+          description: "The chance that a request is hit, up to 1"
+          exclusiveMinimum: 0
+          maximum: 1
         seed:
           type: integer
           format: int64
-          description: Determines which requests are hit. The same ones are every time
+          description: "Decides which requests are hit: the same seed always hits the same ones"
         expiresIn:
           type: string
-          description: "How long it applies at most, in real time, unless a reset ends it before. By default `10m`"
+          description: "How long the fault stays active in real time, unless a reset ends it earlier; `10m` by default"
     FaultView:
       type: object
-      description: A fault in a response.
+      description: A fault and its hit counts.
       properties:
         id:
           type: string
         action:
           type: string
-          description: The name of the action that it happens to. It also happens to the batch form of that action
+          description: "The action to hit, including its batch form"
         queue:
           type: string
-          description: The name of the queue that it happens to
+          description: The name of the queue whose requests to hit
+          maxLength: 256
+          minLength: 0
         topic:
           type: string
-          description: "The name of the topic that it happens to. It hits requests such as `Publish`, not the pushes that follow"
+          description: "The name of the topic whose requests to hit, such as `Publish`. The pushes that follow are not affected"
+          maxLength: 256
+          minLength: 0
         error:
           type:
           - string
           - boolean
-          description: "The code of the error with which requests fail, or `true` for one that the SDKs of each API do not retry"
+          description: "The error code that requests fail with, or `true` for an error that the API's SDKs do not retry"
         entries:
           type: integer
           format: int32
-          description: Lets only so many entries at the beginning of a batch fail with the error. The others are done. A request for one message counts as a batch of one
+          description: "Fails only this many entries at the start of a batch, and carries out the others. A request for a single message counts as a batch of one"
+          minimum: 1
         delay:
           type: string
-          description: "How long requests take longer, or messages are held back"
+          description: "How long requests are delayed, or messages are held back"
         drop:
           type: string
-          description: '`before` or `after-commit`'
+          description: "When to close the connection: `before` or `after-commit`"
+          enum:
+          - before
+          - after-commit
         duplicate:
           type: boolean
           description: Whether received messages are delivered again
         reorder:
           type: boolean
-          description: Whether messages are received in another order
+          description: Whether messages are delivered out of order
         times:
           type: integer
           format: int32
-          description: How many requests it happens to
+          description: How many requests to hit
+          minimum: 1
         probability:
           type: number
           format: double
-          description: "How likely it happens to each request, up to 1"
+          description: "The chance that a request is hit, up to 1"
+          exclusiveMinimum: 0
+          maximum: 1
         seed:
           type: integer
           format: int64
-          description: Determines which requests are hit. The same ones are every time
+          description: "Decides which requests are hit: the same seed always hits the same ones"
         expiresIn:
           type: string
-          description: "How long it applies at most, in real time, unless a reset ends it before. By default `10m`"
+          description: "How long the fault stays active in real time, unless a reset ends it earlier; `10m` by default"
         remaining:
           type: integer
           format: int32
-          description: How many more requests it will hit; absent if that is left to chance
+          description: How many more requests it will hit; absent for a fault with a probability
         hits:
           type: integer
           format: int32
@@ -1320,7 +1339,7 @@ components:
       - id
     Left:
       type: object
-      description: "How many messages are left, in all selected consumer groups. Dead letters do not count."
+      description: "The number of messages left in the selected consumer groups, not counting dead letters."
       properties:
         visible:
           type: integer
@@ -1337,40 +1356,57 @@ components:
       - visible
     NotIdle:
       type: object
-      description: The response if messages are left when the wait is over.
+      description: The response if messages are still left when the wait ends.
       properties:
         code:
           type: string
-        message:
-          type: string
+          description: "Identifies the kind of error for programs, such as `NotFound`."
         status:
           type: integer
           format: int32
+        title:
+          type: string
+        detail:
+          type: string
+        type:
+          type: string
+          format: uri
+        instance:
+          type: string
+          format: uri
         messages:
           $ref: "#/components/schemas/Left"
       required:
       - code
-      - message
+      - detail
       - messages
       - status
+      - title
     Problem:
       type: object
-      description: "An error of the server's own endpoints, such as `{\"code\":\"NotFound\",\"message\":\"Not Found\",\"status\":404`}. The APIs have their own formats."
+      description: "An error of the server's own endpoints, in the format of RFC 9457: `detail` says what is wrong and how to correct it. The clouds' APIs have their own error formats."
       properties:
         code:
           type: string
-          description: A name for programs
-        message:
-          type: string
-          description: "What is wrong, and how to correct it"
+          description: "Identifies the kind of error for programs, such as `NotFound`."
         status:
           type: integer
           format: int32
-          description: "The HTTP status, at least 400"
+        title:
+          type: string
+        detail:
+          type: string
+        type:
+          type: string
+          format: uri
+        instance:
+          type: string
+          format: uri
       required:
       - code
-      - message
+      - detail
       - status
+      - title
     QueueDeclaration:
       type: object
       properties:
@@ -1379,32 +1415,32 @@ components:
           description: "The text of a queue file, in YAML or JSON"
     RequestView:
       type: object
-      description: "A request to one of the queue APIs. It has no credentials, signatures, receipt handles or message bodies."
+      description: "A request to one of the queue APIs. It contains no credentials, signatures, receipt handles or message bodies."
       properties:
         number:
           type: integer
           format: int64
-          description: "Its position among all events and requests, taken when it was answered"
+          description: "Its position among all events and requests, assigned when it was answered"
         firstNumber:
           type: integer
           format: int64
-          description: The number of the first of several empty receives that this entry stands for; else `number`
+          description: "If the entry stands for several empty receives, the number of the first; otherwise `number`"
         time:
           type: string
           format: date-time
-          description: "When it was answered, by the clock of its account"
+          description: "When it was answered, by the account's clock"
         account:
           type: string
-          description: That of the caller
+          description: The caller's account
         api:
           type: string
           description: "`SQS`, `SNS` (also for STS), `OCI` or `MNS`"
         action:
           type: string
-          description: "`unknown` if the API has no such action, or refused the request before it had read it"
+          description: "`unknown` if the API has no such action, or refused the request before reading it"
         queue:
           type: string
-          description: "As the request names it, whether or not it exists. For OCI, the display name if it was found, else the OCID"
+          description: "The name in the request, whether or not the queue exists. For OCI, the display name if the queue was found, otherwise the OCID"
         topic:
           type: string
         caller:
@@ -1422,25 +1458,25 @@ components:
           - dropped
         error:
           type: string
-          description: "The code of the error, or of that of the first entry that failed"
+          description: "The error code of the request, or of its first failed entry"
         errorMessage:
           type: string
-          description: "The beginning of its text, without what could be secret"
+          description: "The start of the error message, with possible secrets removed"
         fault:
           type: string
           description: The ID of the fault that hit it
         entries:
           type: integer
           format: int32
-          description: "How many entries a batch had, or how many messages a receive returned"
+          description: "The number of entries in a batch, or of messages that a receive returned"
         failedEntries:
           type: integer
           format: int32
-          description: How many entries of a batch failed
+          description: The number of failed entries in a batch
         count:
           type: integer
           format: int64
-          description: "How many requests this entry stands for. Consecutive empty receives from a queue share one, which describes the latest"
+          description: "How many requests this entry stands for. Consecutive empty receives from a queue share one entry, which describes the latest"
         durationMillis:
           type: integer
           format: int64
@@ -1467,7 +1503,7 @@ components:
             $ref: "#/components/schemas/RequestView"
         cursor:
           type: string
-          description: The value of `after` that selects later requests and events only
+          description: The value of `after` that selects only later requests and events
       required:
       - cursor
       - requests
@@ -1477,12 +1513,12 @@ components:
         inFlight:
           type: integer
           format: int64
-          description: How many messages were still in flight when the wait was over. They are gone too
+          description: The number of messages still in flight when the wait ended. They were removed too
       required:
       - inFlight
     ShownClock:
       type: object
-      description: "A clock. If the request is about several accounts, it is that of the first one by name."
+      description: "An account's clock. For a request that covers several accounts, the clock of the first in alphabetical order."
       properties:
         now:
           type: string
@@ -1491,24 +1527,25 @@ components:
           type: boolean
         offset:
           type: string
-          description: "How far it is ahead of real time, in ISO 8601"
+          description: "How far the clock is ahead of real time, as an ISO 8601 duration"
       required:
       - frozen
       - now
       - offset
     Snapshot:
       type: object
-      description: What an account had at some time.
+      description: "A saved copy of an account's queues, topics and messages."
       properties:
         name:
           type: string
         queues:
           type: integer
           format: int32
+          description: The number of queues
         messages:
           type: integer
           format: int64
-          description: "The number of messages, in all consumer groups"
+          description: The number of messages in all consumer groups
       required:
       - messages
       - name
@@ -1528,18 +1565,24 @@ components:
         queue:
           type: string
           description: "The queue that the message is received from, named as for events"
+          maxLength: 256
+          minLength: 0
         consumerGroup:
           type: string
           description: The only consumer group to watch
+          maxLength: 256
+          minLength: 0
         wait:
           type: string
         processingTime:
           type: string
           description: "How long the consumer gets to delete the message, in real time; `1500ms` by default, because frameworks collect deletions for up to a second"
+      required:
+      - queue
   responses:
     InvalidRequest:
       description: The request cannot be served as it is. Nothing was changed
       content:
-        application/json:
+        application/problem+json:
           schema:
-            $ref: "#/components/schemas/Error"
+            $ref: "#/components/schemas/Problem"

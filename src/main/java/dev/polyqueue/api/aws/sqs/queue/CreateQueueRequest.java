@@ -7,7 +7,7 @@ import jakarta.validation.constraints.Size;
 import java.util.Map;
 
 /** The rule for the name depends on the attribute {@code FifoQueue}: see {@link QueueNames}. */
-public record CreateQueueRequest(
+record CreateQueueRequest(
         @NotNull(message = "QUEUE_NAME_MISSING") @Size(min = 1, message = "QUEUE_NAME_EMPTY")
         String queueName,
 
