@@ -4,16 +4,17 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.sql.SqlArrays;
+import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.Transactions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -35,10 +36,9 @@ public class Shards {
 
     private static final Logger log = LoggerFactory.getLogger(Shards.class);
 
-    /** After an outage, a node is skipped for this many times as long as the failed attempt took. */
-    private static final int BACKOFF_FACTOR = 5;
+    /** How long an unavailable node is skipped, in terms of the time that it took to notice the outage. */
+    private static final Pacing BACKOFF = Pacing.times(5).atMost(Duration.ofSeconds(10));
 
-    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * Finds the shard and the node of each queue ID, on Citus only. All distributed tables are co-located, so any one
@@ -135,9 +135,7 @@ public class Shards {
     }
 
     private void backOff(int node, long startedAt, StoreUnavailableException failure) {
-        long failedAt = System.nanoTime();
-        long pause = Math.min(BACKOFF_FACTOR * (failedAt - startedAt), MAX_BACKOFF_NANOS);
-        if (retryAt.put(node, failedAt + pause) == null) {
+        if (retryAt.put(node, BACKOFF.nextRunAt(startedAt, System.nanoTime())) == null) {
             log.warn(
                     "Polls and maintenance leave out the Citus worker of group {} until it answers: {}",
                     node,

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.queue.QueueListener;
 import dev.polyqueue.engine.queue.Wakeups;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +32,8 @@ import org.springframework.stereotype.Component;
 public final class Receivers implements QueueListener {
 
     private static final long RECENT_MILLIS = 2_000;
-    private static final long FULL_POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long MAX_FULL_POLL_NANOS = TimeUnit.SECONDS.toNanos(20);
-    private static final int FULL_POLL_PAUSE_FACTOR = 50;
+    private static final Pacing FULL_POLL_PACING =
+            Pacing.times(50).atLeast(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(20));
 
     private record ChannelKey(int consumerGroupId, Channel channel) {}
 
@@ -300,9 +299,7 @@ public final class Receivers implements QueueListener {
                     waiting.get(i).polled(next.get(i));
                 }
                 if (fullPoll) {
-                    long took = System.nanoTime() - startedAt;
-                    fullPollDue = startedAt
-                            + Math.min(MAX_FULL_POLL_NANOS, Math.max(FULL_POLL_NANOS, FULL_POLL_PAUSE_FACTOR * took));
+                    fullPollDue = startedAt + FULL_POLL_PACING.pauseNanos(System.nanoTime() - startedAt);
                 }
             });
         }

@@ -2,9 +2,10 @@ package dev.polyqueue.engine.message;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -20,9 +21,8 @@ import org.springframework.stereotype.Component;
 public class Watermarks {
 
     private static final long LATE_MILLIS = 200;
-    private static final long FULL_SCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MAX_FULL_SCAN_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final int FULL_SCAN_PAUSE_FACTOR = 50;
+    private static final Pacing FULL_SCAN_PACING =
+            Pacing.times(50).atLeast(Duration.ofSeconds(1)).atMost(Duration.ofSeconds(10));
     private static final int MAX_RANGES = 100_000;
 
     private record Range(String account, int consumerGroupId, int bucket, List<?> subset) {}
@@ -106,12 +106,7 @@ public class Watermarks {
                 return;
             }
             long nanos = System.nanoTime();
-            long due = start == null
-                    ? nanos
-                            + Math.min(
-                                    MAX_FULL_SCAN_NANOS,
-                                    Math.max(FULL_SCAN_NANOS, FULL_SCAN_PAUSE_FACTOR * (nanos - startedAt)))
-                    : start.fullScanDue;
+            long due = start == null ? FULL_SCAN_PACING.nextRunAt(startedAt, nanos) : start.fullScanDue;
             marks.put(range, new Mark(visibleAt, id, due).notAfter(now - LATE_MILLIS));
         }
 

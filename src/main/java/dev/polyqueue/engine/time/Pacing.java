@@ -1,37 +1,69 @@
 package dev.polyqueue.engine.time;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-/** Repeats the step of a scheduled job while it finds work, with pauses that leave the database to requests. */
-public final class Pacing {
 
-    private static final int MAINTENANCE_PAUSE_FACTOR = 8;
-    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+/**
+ * Limits the share of time that repeated work takes: after each run, wait a multiple of the time that the run took.
+ * With a factor of 9, for example, the work takes a tenth of the time, however large the data or slow the database.
+ *
+ * @param factor the pause as a multiple of the run's duration
+ * @param min the shortest pause
+ * @param max the longest pause
+ */
+public record Pacing(int factor, Duration min, Duration max) {
 
-    private Pacing() {}
+    /** For maintenance that nobody waits for, which gets a ninth of the time. */
+    public static final Pacing BACKGROUND = times(8).atLeast(Duration.ofMillis(5));
 
-    /** For work that nobody waits for, which gets a ninth of the time. */
-    public static void inBackground(IntSupplier step) {
-        repeat(step, MAINTENANCE_PAUSE_FACTOR);
+    /** A pause of the given multiple of a run's duration, without bounds. */
+    public static Pacing times(int factor) {
+        return new Pacing(factor, Duration.ZERO, Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    public Pacing atLeast(Duration shortest) {
+        return new Pacing(factor, shortest, max);
+    }
+
+    public Pacing atMost(Duration longest) {
+        return new Pacing(factor, min, longest);
+    }
+
+    /** The pause after a run of the given duration. */
+    public long pauseNanos(long runNanos) {
+        return Math.min(Math.max(factor * runNanos, min.toNanos()), max.toNanos());
+    }
+
+    /** The time at which the next run is due. All three times are on the scale of {@link System#nanoTime}. */
+    public long nextRunAt(long startedAt, long endedAt) {
+        return endedAt + pauseNanos(endedAt - startedAt);
     }
 
     /**
-     * Returns when a step has found nothing to do, or the thread is interrupted.
+     * Runs a step and pauses, until a step finds nothing to do or the thread is interrupted.
      *
-     * @param step returns how many items it has processed
-     * @param pauseFactor the pause after each step, as a multiple of the time that the step took
+     * @param step returns the number of items that it has processed
      */
-    public static void repeat(IntSupplier step, int pauseFactor) {
+    public void repeat(IntSupplier step) {
         try {
-            int done;
+            int processed;
             do {
                 long startedAt = System.nanoTime();
-                done = step.getAsInt();
-                TimeUnit.NANOSECONDS.sleep(Math.max(MIN_PAUSE_NANOS, pauseFactor * (System.nanoTime() - startedAt)));
-            } while (done > 0);
+                processed = step.getAsInt();
+                TimeUnit.NANOSECONDS.sleep(pauseNanos(System.nanoTime() - startedAt));
+            } while (processed > 0);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Runs a step once, and then pauses. */
+    public void runAndPause(Runnable step) {
+        repeat(() -> {
+            step.run();
+            return 0;
+        });
     }
 }

@@ -101,7 +101,7 @@ class FifoTopicService {
 
     @Scheduled(fixedDelay = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
     void removeExpiredInBackground() {
-        Pacing.inBackground(this::removeExpired);
+        Pacing.BACKGROUND.repeat(this::removeExpired);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.message.search.QueueDepths;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.message.search.QueueDepths.Move;
 import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.Pacing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import org.springframework.stereotype.Component;
 public final class DepthCache {
 
     private static final Logger log = LoggerFactory.getLogger(DepthCache.class);
-    private static final int COST_FACTOR = 100;
+    private static final Pacing COUNT_PACING = Pacing.times(100);
 
     /**
      * @param number a sequence number that increases with every count
@@ -48,7 +49,7 @@ public final class DepthCache {
      */
     public synchronized Optional<Snapshot> snapshot(Duration maxAge) {
         long start = System.nanoTime();
-        if (number == 0 || start - countedAt >= Math.max(maxAge.toNanos(), COST_FACTOR * cost)) {
+        if (number == 0 || start - countedAt >= Math.max(maxAge.toNanos(), COUNT_PACING.pauseNanos(cost))) {
             latest = count();
             countedAt = System.nanoTime();
             cost = latest == null ? 0 : countedAt - start; // a slow failure must not delay the next count

@@ -7,7 +7,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 class KeysJobs {
 
     /** Lower than for other background work, because a key over its quota cannot send until the next count. */
-    private static final int COUNT_PAUSE_FACTOR = 2;
+    private static final Pacing COUNT_PACING = Pacing.times(2);
 
     private final KeysFile file;
     private final MessageQuotas quotas;
@@ -24,11 +24,6 @@ class KeysJobs {
 
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     void countMessages() {
-        Pacing.repeat(
-                () -> {
-                    quotas.refresh();
-                    return 0;
-                },
-                COUNT_PAUSE_FACTOR);
+        COUNT_PACING.runAndPause(quotas::refresh);
     }
 }

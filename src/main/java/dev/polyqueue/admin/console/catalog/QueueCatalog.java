@@ -6,6 +6,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import org.springframework.stereotype.Component;
 public final class QueueCatalog {
 
     private static final int MANY_QUEUES = 2_000;
-    private static final int COST_FACTOR = 20;
+    private static final Pacing READ_PACING = Pacing.times(20);
 
     /**
      * A queue in the list.
@@ -64,7 +65,7 @@ public final class QueueCatalog {
                 entries = read();
                 changeNumber = number;
                 long end = System.nanoTime();
-                readAgainAt = entries.size() < MANY_QUEUES ? end : end + COST_FACTOR * (end - start);
+                readAgainAt = entries.size() < MANY_QUEUES ? end : READ_PACING.nextRunAt(start, end);
             }
         }
         return entries;

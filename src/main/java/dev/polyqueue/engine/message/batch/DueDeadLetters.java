@@ -71,7 +71,7 @@ class DueDeadLetters {
 
     @Scheduled(fixedDelay = 500, initialDelay = 500)
     void moveAll() {
-        Pacing.inBackground(() -> {
+        Pacing.BACKGROUND.repeat(() -> {
             List<DeadLetterRoute> due = shards.poll(
                             routes().join(),
                             route -> route.source().id(),

@@ -17,26 +17,26 @@ class MessageMaintenanceJobs {
 
     @Scheduled(fixedDelay = 5, initialDelay = 5, timeUnit = TimeUnit.SECONDS)
     void removeExpired() {
-        Pacing.inBackground(service::removeExpired);
+        Pacing.BACKGROUND.repeat(service::removeExpired);
     }
 
     @Scheduled(fixedDelay = 5, initialDelay = 5, timeUnit = TimeUnit.SECONDS)
     void removeDiscarded() {
-        Pacing.inBackground(service::removeDiscarded);
+        Pacing.BACKGROUND.repeat(service::removeDiscarded);
     }
 
     @Scheduled(fixedDelay = 10, initialDelay = 10, timeUnit = TimeUnit.SECONDS)
     void removeExpiredFifoState() {
-        Pacing.inBackground(service::removeExpiredFifoState);
+        Pacing.BACKGROUND.repeat(service::removeExpiredFifoState);
     }
 
     @Scheduled(fixedDelay = 60, initialDelay = 60, timeUnit = TimeUnit.SECONDS)
     void removeOldMoves() {
-        Pacing.inBackground(service::removeOldMoves);
+        Pacing.BACKGROUND.repeat(service::removeOldMoves);
     }
 
     @Scheduled(fixedDelay = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
     void removeSettledPayloads() {
-        Pacing.inBackground(service::removeSettledPayloads);
+        Pacing.BACKGROUND.repeat(service::removeSettledPayloads);
     }
 }

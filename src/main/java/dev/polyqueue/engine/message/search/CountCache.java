@@ -7,11 +7,12 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -23,8 +24,7 @@ import org.springframework.stereotype.Component;
 @Component
 class CountCache {
 
-    private static final long MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final int CACHE_FACTOR = 50;
+    private static final Pacing COUNT_PACING = Pacing.times(50).atLeast(Duration.ofSeconds(1));
     private static final long LARGE_GROUP = 20_000;
     private static final int MAX_COUNTS = 10_000;
 
@@ -111,8 +111,7 @@ class CountCache {
         long size = key.scope == Scope.ALL_WITH_SIZE
                 ? repository.size(queue.id(), key.consumerGroupId, key.channel, expired)
                 : -1;
-        long cost = System.nanoTime() - startedAt;
-        long validUntil = startedAt + cost + Math.max(MIN_NANOS, CACHE_FACTOR * cost);
+        long validUntil = COUNT_PACING.nextRunAt(startedAt, System.nanoTime());
         Count count = new Count(queue.account(), counted, size, validUntil);
         counts.put(key, count);
         return count;

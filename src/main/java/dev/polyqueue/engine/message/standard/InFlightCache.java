@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.standard;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.engine.time.Pacing;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -19,7 +20,7 @@ final class InFlightCache {
      */
     static final int BUSY_MESSAGES = 1_000;
 
-    static final int REUSE_FACTOR = 20;
+    static final Pacing COUNT_PACING = Pacing.times(20);
     static final long MAX_AGE_MILLIS = 5_000;
 
     private static final int MAX_QUEUES = 1_000;
@@ -64,7 +65,7 @@ final class InFlightCache {
         long end = nanoTime.getAsLong();
         long claimed = last == null ? 0 : last.claimed();
         entries.put(
-                consumerGroupId, new Entry(counts, counts.total(), claimed, now, end + REUSE_FACTOR * (end - start)));
+                consumerGroupId, new Entry(counts, counts.total(), claimed, now, COUNT_PACING.nextRunAt(start, end)));
         return counts;
     }
 }

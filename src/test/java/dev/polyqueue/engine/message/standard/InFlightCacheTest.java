@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.message.standard;
 
 import static dev.polyqueue.engine.message.standard.InFlightCache.BUSY_MESSAGES;
+import static dev.polyqueue.engine.message.standard.InFlightCache.COUNT_PACING;
 import static dev.polyqueue.engine.message.standard.InFlightCache.MAX_AGE_MILLIS;
-import static dev.polyqueue.engine.message.standard.InFlightCache.REUSE_FACTOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -26,7 +26,7 @@ class InFlightCacheTest {
     void theCountOfManyMessagesIsUsedAgainForAMultipleOfItsDuration() {
         InFlightCounts first = get(100_000, 0);
 
-        nanos += REUSE_FACTOR * COUNT_NANOS - 1;
+        nanos += COUNT_PACING.pauseNanos(COUNT_NANOS) - 1;
         assertThat(get(100_000, 0)).isSameAs(first);
         nanos++;
         assertThat(get(100_000, 0)).isNotSameAs(first);

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,10 +27,8 @@ class InFlightLimit {
     /** How long a long poll waits before it checks once more whether the limit allows more messages. */
     private static final long PAUSE_MILLIS = 1_000;
 
-    /**
-     * To spare the database, the pause after a count is this many times its duration, unless the next one is urgent.
-     */
-    private static final int BACKOFF_FACTOR = 10;
+    /** Spaces out the counts that can wait, to spare the database. */
+    private static final Pacing COUNT_PACING = Pacing.times(10);
 
     private static final int MAX_ESTIMATES = 10_000;
 
@@ -117,8 +116,7 @@ class InFlightLimit {
     private CompletableFuture<Long> countNow(Receive receive, InFlightEstimate estimate) {
         long start = System.nanoTime();
         return messages.countInFlight(receive.queue(), receive.consumerGroup()).thenApply(inFlight -> {
-            long end = System.nanoTime();
-            estimate.backOffUntil(end + BACKOFF_FACTOR * (end - start));
+            estimate.backOffUntil(COUNT_PACING.nextRunAt(start, System.nanoTime()));
             return estimate.restart(inFlight);
         });
     }
