@@ -7,6 +7,7 @@ import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.util.ErrorHandler;
 
 /** Configures the scheduler. The {@code @Scheduled} methods are next to the services they belong to. */
 @Configuration(proxyBeanMethods = false)
@@ -26,15 +27,20 @@ class SchedulingConfiguration {
      */
     @Bean
     @DependsOn({"dataSource", "entityManagerFactory"})
-    ThreadPoolTaskScheduler taskScheduler() {
+    ThreadPoolTaskScheduler taskScheduler(ErrorHandler jobFailureLog) {
         ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
         scheduler.setPoolSize(THREADS);
         scheduler.setThreadNamePrefix("scheduled-");
         scheduler.setDaemon(true);
-        scheduler.setErrorHandler(new JobFailureLog(System::nanoTime, () -> stopping));
+        scheduler.setErrorHandler(jobFailureLog);
         scheduler.setAcceptTasksAfterContextClose(true);
         scheduler.setAwaitTerminationSeconds(5);
         return scheduler;
+    }
+
+    @Bean
+    ErrorHandler jobFailureLog() {
+        return new JobFailureLog(System::nanoTime, () -> stopping);
     }
 
     @Bean

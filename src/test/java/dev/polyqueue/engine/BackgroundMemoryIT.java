@@ -29,6 +29,7 @@ import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.redrive.MoveTaskService;
+import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.AccountClock;
 import dev.polyqueue.testing.Slow;
@@ -72,7 +73,7 @@ class BackgroundMemoryIT {
 
         try (Reservation ignored = memory.reserve(memory.limit())) {
             task = tasks.start(source, engine.standard(), null, 1).orElseThrow();
-            assertThat(tasks.step()).isZero();
+            assertThat(server.bean(TaskRunner.class).runRound()).isZero();
             assertThat(engine.counts(source).visible()).isOne();
         }
 

@@ -157,7 +157,7 @@ class PlansIT {
                     "DeliveryRepository.CLAIM",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(
-                    "MessageTransfer.REMOVE",
+                    "MovableMessageRepository.REMOVE",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(
                     "MessageSearchRepository.OLDEST_FIRST",

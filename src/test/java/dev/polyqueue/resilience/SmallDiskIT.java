@@ -8,6 +8,7 @@ import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.SmallDisk;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,7 +30,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.ListMessageMoveTasksResultEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** The bundled PostgreSQL on a disk of 200 MB: it refuses sends before the disk is full, and never stops. */
@@ -41,6 +44,7 @@ class SmallDiskIT {
     private static final String BODY = "x".repeat(200_000);
     private static final int CLIENTS = 4;
     private static final int MESSAGES_THAT_FILL_THE_DISK = 1_000;
+    private static final long NEARLY_FULL_BYTES = 20 << 20;
 
     private static SmallDisk disk;
     private static ServerProcess server;
@@ -127,6 +131,57 @@ class SmallDiskIT {
             sendWhenAccepted(kept);
         }
         assertThat(drain(kept)).isEqualTo(accepted + 50);
+    }
+
+    @Test
+    void aRedrivePausesWhileTheDiskIsNearlyFull() throws IOException {
+        String destination = Clients.createQueue(sqs, "redriven");
+        String source = createDeadLetterQueue("dead");
+        String empty = createDeadLetterQueue("empty");
+        sendWhenAccepted(source);
+
+        Path filler = disk.path().resolve("filler");
+        try (OutputStream out = Files.newOutputStream(filler)) {
+            while (filler.toFile().getUsableSpace() > NEARLY_FULL_BYTES) {
+                out.write(new byte[1 << 20]);
+            }
+            startRedrive(source, destination);
+            startRedrive(empty, destination); // needs no space, and gets its turn after the first task
+
+            await().atMost(PATIENCE).until(() -> redrive(empty).status().equals("COMPLETED"));
+            assertThat(redrive(source).status()).isEqualTo("RUNNING");
+            assertThat(Clients.messagesIn(sqs, source)).isOne();
+            assertThat(Clients.messagesIn(sqs, destination)).isZero();
+        } finally {
+            Files.delete(filler);
+        }
+
+        await().atMost(PATIENCE).until(() -> redrive(source).status().equals("COMPLETED"));
+        assertThat(drain(destination)).isOne();
+    }
+
+    private static String createDeadLetterQueue(String name) {
+        String queue = Clients.createQueue(sqs, name);
+        String policy = "{\"deadLetterTargetArn\":\"" + arn(queue) + "\",\"maxReceiveCount\":1}";
+        sqs.createQueue(create ->
+                create.queueName(name + "-origin").attributes(Map.of(QueueAttributeName.REDRIVE_POLICY, policy)));
+        return queue;
+    }
+
+    private static void startRedrive(String source, String destination) {
+        sqs.startMessageMoveTask(start -> start.sourceArn(arn(source)).destinationArn(arn(destination)));
+    }
+
+    private static ListMessageMoveTasksResultEntry redrive(String source) {
+        return sqs.listMessageMoveTasks(list -> list.sourceArn(arn(source)))
+                .results()
+                .get(0);
+    }
+
+    private static String arn(String queue) {
+        return sqs.getQueueAttributes(get -> get.queueUrl(queue).attributeNames(QueueAttributeName.QUEUE_ARN))
+                .attributes()
+                .get(QueueAttributeName.QUEUE_ARN);
     }
 
     /** Sends a minimum number of messages and then goes on until one is refused. Returns how many were accepted. */

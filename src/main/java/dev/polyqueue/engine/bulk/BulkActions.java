@@ -10,9 +10,10 @@ import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.redrive.Destinations;
 import dev.polyqueue.engine.redrive.MessageTransfer;
 import dev.polyqueue.engine.redrive.MoveCandidate;
+import dev.polyqueue.engine.task.Destinations;
+import dev.polyqueue.engine.task.StepContext;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,8 +52,9 @@ class BulkActions {
      *
      * @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated
      */
-    BulkStep apply(Selection selection, List<MessagePosition> messages, Destinations destinations, long now) {
+    BulkStep apply(Selection selection, List<MessagePosition> messages, long now, StepContext context) {
         Queue queue = selection.queue();
+        Destinations destinations = context.destinations(queue, null);
         int consumerGroupId = selection.consumerGroup().id();
         BulkStep step = switch (selection.action()) {
             case DELETE -> step(messages, selected.delete(queue, consumerGroupId, messages, now));
@@ -64,6 +66,11 @@ class BulkActions {
         };
         if (!step.done().isEmpty()) {
             commitOrder.afterCommit(() -> report(selection, step, now));
+            context.wakeAfterCommit(selection.consumerGroup(), now);
+            Optional.ofNullable(selection.consumerGroup().deadLettersOf())
+                    .flatMap(queue::consumerGroup)
+                    .ifPresent(origin -> context.wakeAfterCommit(origin, now));
+            destinations.found().forEach(target -> context.wakeAfterCommit(target.primary(), now));
         }
         return step;
     }
@@ -103,7 +110,7 @@ class BulkActions {
         List<MoveCandidate> movable = new ArrayList<>();
         int withoutSource = 0;
         long bytes = 0;
-        for (MoveCandidate message : transfer.seen(queue, messages, now)) {
+        for (MoveCandidate message : transfer.findMovable(queue, messages, now)) {
             if (destinations.find(message.source()).isEmpty()) {
                 withoutSource++;
             } else if (!transfer.isTooLarge(message)) {

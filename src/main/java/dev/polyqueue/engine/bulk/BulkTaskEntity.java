@@ -2,6 +2,7 @@ package dev.polyqueue.engine.bulk;
 
 import dev.polyqueue.engine.bulk.BulkTask.Status;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.task.Task;
 import jakarta.persistence.AttributeOverride;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Entity
 @Table(name = "bulk_task")
 @NullUnmarked
-class BulkTaskEntity {
+class BulkTaskEntity implements Task {
 
     @Id
     private String id;
@@ -85,6 +86,21 @@ class BulkTaskEntity {
         changed += step.changed();
         withoutSource += step.withoutSource();
         enter(done + changed + withoutSource >= selected ? Status.COMPLETED : status, now);
+    }
+
+    @Override
+    public String account() {
+        return queueKey.account();
+    }
+
+    @Override
+    public Integer perSecond() {
+        return perSecond;
+    }
+
+    @Override
+    public long changedMessages() {
+        return done;
     }
 
     BulkTask toBulkTask() {

@@ -20,7 +20,8 @@ interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
 
     List<BulkTaskEntity> findByQueueIdOrderByCreatedAtDescIdAsc(long queueId, Limit limit);
 
-    List<BulkTaskEntity> findByStatusOrderByCreatedAtAscIdAsc(Status status);
+    @Query("select id from BulkTaskEntity where status = RUNNING order by createdAt, id")
+    List<String> findRunningIds();
 
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<BulkTaskEntity> findForUpdateByIdAndStatusIn(String id, Set<Status> states);

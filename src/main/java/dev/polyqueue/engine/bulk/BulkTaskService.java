@@ -1,26 +1,18 @@
 package dev.polyqueue.engine.bulk;
 
-import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.bulk.BulkTask.Status;
-import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueCache;
-import dev.polyqueue.engine.redrive.Destinations;
-import dev.polyqueue.engine.redrive.MoveRate;
+import dev.polyqueue.engine.task.TaskRunner;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.Pacing;
-import dev.polyqueue.engine.transaction.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -36,7 +28,6 @@ import org.springframework.transaction.annotation.Transactional;
 @Service
 public class BulkTaskService {
 
-    private static final int MAX_PER_STEP = 500;
     private static final int MAX_TRIES = 50;
     private static final Duration KEPT = Duration.ofDays(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
@@ -44,26 +35,19 @@ public class BulkTaskService {
     private final BulkTaskRepository repository;
     private final SelectedMessageRepository selected;
     private final BulkActions actions;
-    private final Transactions transactions;
-    private final QueueCache queues;
-    private final Receivers receivers;
+    private final TaskRunner runner;
     private final Clocks clocks;
-    private final MoveRate rate = new MoveRate(System::nanoTime);
 
     BulkTaskService(
             BulkTaskRepository repository,
             SelectedMessageRepository selected,
             BulkActions actions,
-            Transactions transactions,
-            QueueCache queues,
-            Receivers receivers,
+            TaskRunner runner,
             Clocks clocks) {
         this.repository = repository;
         this.selected = selected;
         this.actions = actions;
-        this.transactions = transactions;
-        this.queues = queues;
-        this.receivers = receivers;
+        this.runner = runner;
         this.clocks = clocks;
     }
 
@@ -75,8 +59,8 @@ public class BulkTaskService {
         int tries = 0;
         while (result.total() < messages.size()) {
             List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
-            Optional<BulkStep> step = run(
-                    selection, (destinations, now) -> Optional.of(actions.apply(selection, next, destinations, now)));
+            Optional<BulkStep> step =
+                    runner.tryStep(context -> actions.apply(selection, next, clocks.now(queue.account()), context));
             if (step.isPresent()) {
                 result = result.plus(step.get().result());
             } else if (++tries == MAX_TRIES) {
@@ -84,32 +68,6 @@ public class BulkTaskService {
             }
         }
         return result;
-    }
-
-    /** Runs a step in a transaction, and wakes the receivers. Empty if it must be tried again. */
-    private Optional<BulkStep> run(Selection selection, BiFunction<Destinations, Long, Optional<BulkStep>> change) {
-        Queue queue = selection.queue();
-        Destinations destinations = new Destinations(queues, queue, null);
-        long now = clocks.now(queue.account());
-        Optional<BulkStep> step;
-        try {
-            step = transactions.call(() -> change.apply(destinations, now));
-        } catch (QueueChangedException byAnotherServer) {
-            queues.invalidate(queue);
-            destinations.found().forEach(queues::invalidate);
-            return Optional.empty();
-        }
-        step.filter(done -> !done.done().isEmpty()).ifPresent(done -> {
-            receivers.wake(selection.consumerGroup().id(), now);
-            if (selection.consumerGroup().deadLettersOf() != null) {
-                queue.consumerGroup(selection.consumerGroup().deadLettersOf())
-                        .ifPresent(consumerGroup -> receivers.wake(consumerGroup.id(), now));
-            }
-            destinations
-                    .found()
-                    .forEach(target -> receivers.wake(target.primary().id(), now));
-        });
-        return step;
     }
 
     /**
@@ -186,64 +144,9 @@ public class BulkTaskService {
     /** The tasks of a queue, the newest first. */
     @Transactional(readOnly = true)
     public List<BulkTask> latest(Queue queue, int limit) {
-        return toTasks(repository.findByQueueIdOrderByCreatedAtDescIdAsc(queue.id(), Limit.of(limit)));
-    }
-
-    @Scheduled(fixedDelay = 500, initialDelay = 500)
-    void runTasks() {
-        Pacing.repeat(this::step, 0);
-    }
-
-    /** Runs one step of every running task, each in a transaction, and returns how much was done. */
-    public int step() {
-        List<BulkTask> running =
-                transactions.call(() -> toTasks(repository.findByStatusOrderByCreatedAtAscIdAsc(Status.RUNNING)));
-        rate.keep(running.stream().map(BulkTask::id).toList());
-        return running.stream().mapToInt(this::step).sum();
-    }
-
-    private int step(BulkTask task) {
-        Optional<Queue> queue = queues.find(task.queue());
-        Optional<ConsumerGroup> consumerGroup = queue.flatMap(found -> found.consumerGroup(task.group()));
-        if (consumerGroup.isEmpty()) {
-            transactions.call(
-                    () -> change(task.id(), Set.of(Status.RUNNING), entity -> entity.enter(Status.FAILED, now())));
-            return 0;
-        }
-        long allowed = rate.allowance(
-                task.id(),
-                task.result().done(),
-                task.perSecond(),
-                clocks.now(task.queue().account()));
-        if (allowed == 0) {
-            return 0;
-        }
-        Selection selection = new Selection(queue.orElseThrow(), consumerGroup.get(), task.action());
-        try {
-            return run(
-                            selection,
-                            (destinations, now) ->
-                                    next(task, selection, (int) Math.min(MAX_PER_STEP, allowed), destinations, now))
-                    .map(step -> (int) step.result().total())
-                    .orElse(0);
-        } catch (OverloadedException noMemory) {
-            return 0; // a later step tries again
-        }
-    }
-
-    /** Empty if another server is working on the task, or it has progressed since it was read. */
-    private Optional<BulkStep> next(
-            BulkTask task, Selection selection, int limit, Destinations destinations, long now) {
-        long passed = task.result().total();
-        return repository
-                .findUnlessLockedByIdAndStatus(task.id(), Status.RUNNING)
-                .filter(entity -> entity.toBulkTask().result().total() == passed)
-                .map(entity -> {
-                    BulkStep step =
-                            actions.apply(selection, selected.next(task.id(), passed, limit), destinations, now);
-                    entity.advance(step.result(), now());
-                    return step;
-                });
+        return repository.findByQueueIdOrderByCreatedAtDescIdAsc(queue.id(), Limit.of(limit)).stream()
+                .map(BulkTaskEntity::toBulkTask)
+                .toList();
     }
 
     /** Forgets old tasks, and fails those whose selection was interrupted. Returns how many it has forgotten. */
@@ -257,9 +160,5 @@ public class BulkTaskService {
 
     private Instant now() {
         return Instant.ofEpochMilli(clocks.service().now());
-    }
-
-    private static List<BulkTask> toTasks(List<BulkTaskEntity> entities) {
-        return entities.stream().map(BulkTaskEntity::toBulkTask).toList();
     }
 }

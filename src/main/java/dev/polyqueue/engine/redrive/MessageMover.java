@@ -1,18 +1,14 @@
 package dev.polyqueue.engine.redrive;
 
-import static dev.polyqueue.engine.sql.SqlArrays.texts;
-
-import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
+import dev.polyqueue.engine.task.Destinations;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * One step of a move task: removes messages from its queue and adds them to others as new messages, in one transaction.
@@ -25,37 +21,6 @@ final class MessageMover {
     private static final int MAX_PAGES = 10;
     private static final long MAX_CLOCK_SKEW_MILLIS = 1_000;
 
-    // Messages that were received before, and those of each priority, are in separate buckets. As a receive also raises
-    // visible_at, it cannot put a message before the cursor, where the task would miss it.
-    private static final String NEXT = """
-            SELECT message.* FROM generate_series(-3, 16) AS part(bucket)
-            CROSS JOIN LATERAL (
-              SELECT '', visible_at, id, sent_at, source,
-                     coalesce(octet_length(attributes), 0) + coalesce(octet_length(body), 0), bucket
-              FROM delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                AND bucket = part.bucket AND (visible_at, id) > (:afterVisibleAt, :afterId) AND visible_at <= :visibleAt
-              ORDER BY visible_at, id LIMIT :limit) AS message
-            ORDER BY visible_at, id LIMIT :limit
-            """;
-
-    private static final String NEXT_FIFO = """
-            SELECT message_group, visible_at, sequence, sent_at, source,
-                   coalesce(octet_length(attributes), 0) + octet_length(body), 0
-            FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                AND (message_group, sequence) > (:afterMessageGroup, :afterSequence)
-            ORDER BY message_group, sequence LIMIT :limit
-            """;
-
-    private static final String LOCK_MESSAGE_GROUPS = CitusSql.expand("""
-            ${holdShard}
-            SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
-            CROSS JOIN LATERAL (
-              SELECT 1 FROM fifo_message_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                AND message_group = wanted.message_group
-              ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS latest
-            """);
-
     /**
      * The messages of the queue between two positions.
      *
@@ -64,7 +29,7 @@ final class MessageMover {
      */
     private record Page(MoveCursor begin, MoveCursor end, List<MoveCandidate> movable, boolean last) {}
 
-    private final JdbcClient jdbc;
+    private final MovableMessageRepository repository;
     private final MoveTaskEntity entity;
     private final MoveTask task;
     private final Queue source;
@@ -76,13 +41,13 @@ final class MessageMover {
 
     /** @param task locked */
     MessageMover(
-            JdbcClient jdbc,
+            MovableMessageRepository repository,
             MessageTransfer transfer,
             MoveTaskEntity task,
             Queue source,
             Destinations destinations,
             long now) {
-        this.jdbc = jdbc;
+        this.repository = repository;
         this.transfer = transfer;
         this.entity = task;
         this.task = task.toMoveTask();
@@ -100,7 +65,7 @@ final class MessageMover {
         }
         List<MoveCandidate> chosen = choose(page, limit);
         if (source.isFifo() && !chosen.isEmpty()) {
-            Set<String> locked = lockMessageGroups(chosen);
+            Set<String> locked = repository.lockMessageGroups(source, chosen);
             page = page(page.begin()); // read again, because earlier lock holders may have changed it
             chosen = choose(onlyGroups(locked, page), limit);
         }
@@ -117,26 +82,8 @@ final class MessageMover {
 
     /** Of a message group, only the messages before the first hidden one can be moved, as in a receive. */
     private Page page(MoveCursor after) {
-        int consumerGroupId = source.primary().id();
         long visibleAt = latestVisibleAt();
-        List<MoveCandidate> rows = source.isFifo()
-                ? jdbc.sql(NEXT_FIFO)
-                        .param("queueId", source.id())
-                        .param("consumerGroupId", consumerGroupId)
-                        .param("afterMessageGroup", after.messageGroup())
-                        .param("afterSequence", after.id())
-                        .param("limit", PAGE)
-                        .query((row, n) -> MoveCandidate.of(row))
-                        .list()
-                : jdbc.sql(NEXT)
-                        .param("queueId", source.id())
-                        .param("consumerGroupId", consumerGroupId)
-                        .param("afterVisibleAt", after.visibleAt())
-                        .param("afterId", after.id())
-                        .param("visibleAt", visibleAt)
-                        .param("limit", PAGE)
-                        .query((row, n) -> MoveCandidate.of(row))
-                        .list();
+        List<MoveCandidate> rows = repository.nextPage(source, after, visibleAt, PAGE);
         List<MoveCandidate> movable = new ArrayList<>();
         String blockedGroup = null;
         MoveCursor end = after;
@@ -210,19 +157,5 @@ final class MessageMover {
                 .filter(message -> messageGroups.contains(message.key().messageGroup()))
                 .toList();
         return new Page(page.begin(), page.end(), movable, page.last());
-    }
-
-    /** Locks the message groups of some messages, except those in use, and returns the locked ones. */
-    private Set<String> lockMessageGroups(List<MoveCandidate> messages) {
-        List<String> wanted = messages.stream()
-                .map(message -> message.key().messageGroup())
-                .distinct()
-                .toList();
-        return new HashSet<>(jdbc.sql(LOCK_MESSAGE_GROUPS)
-                .param("messageGroup", texts(wanted, group -> group))
-                .param("queueId", source.id())
-                .param("consumerGroupId", source.primary().id())
-                .query((row, n) -> row.getString(1))
-                .list());
     }
 }

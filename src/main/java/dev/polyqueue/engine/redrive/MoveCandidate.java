@@ -13,6 +13,6 @@ public record MoveCandidate(
         MoveCursor key, long sentAt, @Nullable String source, long bytes, int bucket) {
 
     static MoveCandidate of(ResultSet row) throws SQLException {
-        return new MoveCandidate(MoveCursor.of(row), row.getLong(4), row.getString(5), row.getLong(6), row.getInt(7));
+        return new MoveCandidate(MoveCursor.of(row), row.getLong("sent_at"), row.getString("source"), row.getLong("bytes"), row.getInt("bucket"));
     }
 }

@@ -13,7 +13,7 @@ import java.sql.SQLException;
 public record MoveCursor(String messageGroup, long visibleAt, long id) {
 
     static MoveCursor of(ResultSet row) throws SQLException {
-        return new MoveCursor(row.getString(1), row.getLong(2), row.getLong(3));
+        return new MoveCursor(row.getString("message_group"), row.getLong("visible_at"), row.getLong("id"));
     }
 
     /** The position just before this one. */

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
+import dev.polyqueue.engine.task.Task;
 import jakarta.persistence.AttributeOverride;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embedded;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Entity
 @Table(name = "move_task")
 @NullUnmarked
-class MoveTaskEntity {
+class MoveTaskEntity implements Task {
 
     @Id
     private String id;
@@ -88,6 +89,21 @@ class MoveTaskEntity {
     void end(Status outcome, Failure reason) {
         status = outcome;
         failure = reason;
+    }
+
+    @Override
+    public String account() {
+        return source.account();
+    }
+
+    @Override
+    public Integer perSecond() {
+        return perSecond;
+    }
+
+    @Override
+    public long changedMessages() {
+        return moved;
     }
 
     MoveTask toMoveTask() {

@@ -20,8 +20,8 @@ interface MoveTaskRepository extends JpaRepository<MoveTaskEntity, String> {
     Set<Status> ACTIVE = Set.of(Status.RUNNING, Status.CANCELLING);
 
     /** Without a list as parameter, for which Hibernate would translate the query anew at each poll. */
-    @Query("from MoveTaskEntity where status in (RUNNING, CANCELLING)")
-    List<MoveTaskEntity> findActive();
+    @Query("select id from MoveTaskEntity where status in (RUNNING, CANCELLING) order by startedAt, id")
+    List<String> findActiveIds();
 
     boolean existsByQueueIdAndStatusIn(long queueId, Set<Status> states);
 

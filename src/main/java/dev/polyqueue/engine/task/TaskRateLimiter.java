@@ -1,8 +1,8 @@
-package dev.polyqueue.engine.redrive;
+package dev.polyqueue.engine.task;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Limits tasks to their rates. A task does not catch up after a time in which it could not run, such as a restart
  * of the server, because its rate protects the consumers.
  */
-public final class MoveRate {
+final class TaskRateLimiter {
 
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long SECOND = 1_000;
@@ -23,7 +23,7 @@ public final class MoveRate {
     private final Map<String, Run> runs = new HashMap<>();
 
     /** @param nanoTime like {@link System#nanoTime} */
-    public MoveRate(LongSupplier nanoTime) {
+    TaskRateLimiter(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
@@ -34,7 +34,7 @@ public final class MoveRate {
      * @param perSecond the rate of the task, or null for no limit
      * @param now the time of the account, in epoch milliseconds
      */
-    public synchronized long allowance(String taskId, long moved, @Nullable Integer perSecond, long now) {
+    synchronized long allowance(String taskId, long moved, @Nullable Integer perSecond, long now) {
         if (perSecond == null) {
             return Long.MAX_VALUE;
         }
@@ -49,7 +49,7 @@ public final class MoveRate {
     }
 
     /** Forgets all other tasks. */
-    public synchronized void keep(List<String> taskIds) {
+    synchronized void keep(Set<String> taskIds) {
         if (!runs.isEmpty()) {
             runs.keySet().retainAll(taskIds);
         }

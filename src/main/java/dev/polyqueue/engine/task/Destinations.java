@@ -1,4 +1,4 @@
-package dev.polyqueue.engine.redrive;
+package dev.polyqueue.engine.task;
 
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -17,7 +17,7 @@ public final class Destinations {
     private final Map<String, Optional<Queue>> known = new HashMap<>();
 
     /** @param destination the name of the only queue to move them to; null to return each to where it was dead-lettered from */
-    public Destinations(QueueCache queues, Queue source, @Nullable String destination) {
+    Destinations(QueueCache queues, Queue source, @Nullable String destination) {
         this.queues = queues;
         this.source = source;
         this.destination = destination;
@@ -31,6 +31,10 @@ public final class Destinations {
 
     private Optional<Queue> lookUp(String name) {
         return queues.find(source.key().sibling(name)).filter(source::mayMoveTo);
+    }
+
+    Queue source() {
+        return source;
     }
 
     /** The queues that were found so far. */

@@ -1,17 +1,17 @@
-package dev.polyqueue.engine.redrive;
+package dev.polyqueue.engine.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class MoveRateTest {
+class TaskRateLimiterTest {
 
     private static final int PER_SECOND = 10;
 
     private long now = 1_000_000;
-    private final MoveRate rate = new MoveRate(() -> TimeUnit.MILLISECONDS.toNanos(now));
+    private final TaskRateLimiter rate = new TaskRateLimiter(() -> TimeUnit.MILLISECONDS.toNanos(now));
 
     @Test
     void aTaskMovesItsFirstMessageAtOnceAndTheOthersAtItsRate() {
@@ -43,7 +43,7 @@ class MoveRateTest {
     @Test
     void tasksThatHaveEndedAreForgotten() {
         allowed(0);
-        rate.keep(List.of());
+        rate.keep(Set.of());
         now += 1_000;
         assertThat(allowed(5)).isZero();
     }

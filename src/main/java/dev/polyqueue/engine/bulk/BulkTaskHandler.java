@@ -1,0 +1,73 @@
+package dev.polyqueue.engine.bulk;
+
+import dev.polyqueue.engine.bulk.BulkTask.Status;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.task.StepContext;
+import dev.polyqueue.engine.task.TaskHandler;
+import dev.polyqueue.engine.time.Clocks;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Runs the steps of bulk tasks. */
+@Component
+class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
+
+    private static final int MAX_PER_STEP = 500;
+
+    private final BulkTaskRepository tasks;
+    private final SelectedMessageRepository selected;
+    private final BulkActions actions;
+    private final QueueCache queues;
+    private final Clocks clocks;
+
+    BulkTaskHandler(
+            BulkTaskRepository tasks,
+            SelectedMessageRepository selected,
+            BulkActions actions,
+            QueueCache queues,
+            Clocks clocks) {
+        this.tasks = tasks;
+        this.selected = selected;
+        this.actions = actions;
+        this.queues = queues;
+        this.clocks = clocks;
+    }
+
+    @Override
+    public List<String> findActiveIds() {
+        return tasks.findRunningIds();
+    }
+
+    @Override
+    public Optional<BulkTaskEntity> tryLock(String id) {
+        return tasks.findUnlessLockedByIdAndStatus(id, Status.RUNNING);
+    }
+
+    @Override
+    public boolean step(BulkTaskEntity entity, long allowance, long now, StepContext context) {
+        BulkTask task = entity.toBulkTask();
+        Selection selection = queues.find(task.queue())
+                .flatMap(queue ->
+                        queue.consumerGroup(task.group()).map(group -> new Selection(queue, group, task.action())))
+                .orElse(null);
+        if (selection == null) {
+            entity.enter(Status.FAILED, serviceTime());
+            return false;
+        }
+        if (allowance == 0) {
+            return false;
+        }
+        int limit = (int) Math.min(MAX_PER_STEP, allowance);
+        List<MessagePosition> next = selected.next(task.id(), task.result().total(), limit);
+        BulkResult result = actions.apply(selection, next, now, context).result();
+        entity.advance(result, serviceTime());
+        return result.total() > 0;
+    }
+
+    private Instant serviceTime() {
+        return Instant.ofEpochMilli(clocks.service().now());
+    }
+}

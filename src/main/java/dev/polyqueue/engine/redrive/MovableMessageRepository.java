@@ -1,0 +1,222 @@
+package dev.polyqueue.engine.redrive;
+
+import static dev.polyqueue.engine.sql.SqlArrays.ints;
+import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
+
+import dev.polyqueue.engine.citus.CitusSql;
+import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.message.standard.DeliveryRow;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+/** Finds, locks and removes the messages that a redrive moves out of a queue's primary consumer group. */
+@Repository
+class MovableMessageRepository {
+
+    // Messages that were received before, and those of each priority, are in separate buckets. As a receive also raises
+    // visible_at, it cannot put a message before the cursor, where the task would miss it.
+    private static final String NEXT = """
+            SELECT message.* FROM generate_series(-3, 16) AS part(bucket)
+            CROSS JOIN LATERAL (
+              SELECT '' AS message_group, visible_at, id, sent_at, source,
+                     coalesce(octet_length(attributes), 0) + coalesce(octet_length(body), 0) AS bytes, bucket
+              FROM delivery
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND bucket = part.bucket AND (visible_at, id) > (:afterVisibleAt, :afterId) AND visible_at <= :visibleAt
+              ORDER BY visible_at, id LIMIT :limit) AS message
+            ORDER BY visible_at, id LIMIT :limit
+            """;
+
+    private static final String NEXT_FIFO = """
+            SELECT message_group, visible_at, sequence AS id, sent_at, source,
+                   coalesce(octet_length(attributes), 0) + octet_length(body) AS bytes, 0 AS bucket
+            FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND (message_group, sequence) > (:afterMessageGroup, :afterSequence)
+            ORDER BY message_group, sequence LIMIT :limit
+            """;
+
+    private static final String LOCK_MESSAGE_GROUPS = CitusSql.expand("""
+            ${holdShard}
+            SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
+            CROSS JOIN LATERAL (
+              SELECT 1 FROM fifo_message_group WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                AND message_group = wanted.message_group
+              ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS latest
+            """);
+
+    /**
+     * Keeps a queue from being purged or deleted until the end of the transaction, because messages moved there in the meantime would be
+     * lost.
+     */
+    private static final String LOCK_QUEUE = """
+            SELECT 1 FROM active_consumer_group
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND queue_version = :queueVersion FOR KEY SHARE
+            """;
+
+    private static final String FIND_AT = CitusSql.expand("""
+            SELECT '' AS message_group, delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
+                   coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0) AS bytes,
+                   delivery.bucket
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                 AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
+            JOIN delivery ON delivery.queue_id = seen.queue_id
+              AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
+              AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
+            WHERE ${inPartition(delivery.queue_id)}
+            """);
+
+    // Of a message group, only the messages before the first hidden one can be moved, as in a receive.
+    private static final String FIND_AT_FIFO = CitusSql.expand("""
+            SELECT message.message_group, message.visible_at, message.sequence AS id, message.sent_at, message.source,
+                   coalesce(octet_length(message.attributes), 0) + octet_length(message.body) AS bytes, 0 AS bucket
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
+                 AS seen(queue_id, consumer_group_id, message_group, sequence)
+            JOIN fifo_delivery AS message ON message.queue_id = seen.queue_id
+              AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
+              AND message.sequence = seen.sequence
+            WHERE ${inPartition(message.queue_id)} AND NOT EXISTS (
+              SELECT 1 FROM fifo_delivery AS earlier
+              WHERE ${inPartition(earlier.queue_id)}
+                AND earlier.consumer_group_id = seen.consumer_group_id AND earlier.message_group = seen.message_group
+                AND earlier.sequence <= seen.sequence AND earlier.visible_at > :now)
+            """);
+
+    private static final String REMOVE = CitusSql.expand("""
+            DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
+              SELECT delivery.ctid
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                   AS wanted(queue_id, consumer_group_id, bucket, visible_at, id)
+              JOIN delivery ON delivery.queue_id = wanted.queue_id
+                AND delivery.consumer_group_id = wanted.consumer_group_id AND delivery.bucket = wanted.bucket
+                AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
+              WHERE ${inPartition(delivery.queue_id)}
+              FOR UPDATE OF delivery SKIP LOCKED))
+            RETURNING bucket, visible_at, id, receive_count, first_received_at, sent_at, source,
+                      channel, attributes, body, message_group_hash
+            """);
+
+    private static final String ORIGINS = """
+            SELECT source FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
+            UNION SELECT source FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
+            """;
+
+    record Removed(DeliveryRow row, long messageGroupHash) {}
+
+    private final JdbcClient jdbc;
+
+    MovableMessageRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /**
+     * Reads the messages after a cursor, in primary key order.
+     *
+     * @param visibleAt skips standard messages that become visible later. FIFO messages are all returned, because a
+     *     hidden one blocks the rest of its group
+     */
+    List<MoveCandidate> nextPage(Queue source, MoveCursor after, long visibleAt, int limit) {
+        StatementSpec select = source.isFifo()
+                ? jdbc.sql(NEXT_FIFO)
+                        .param("afterMessageGroup", after.messageGroup())
+                        .param("afterSequence", after.id())
+                : jdbc.sql(NEXT)
+                        .param("afterVisibleAt", after.visibleAt())
+                        .param("afterId", after.id())
+                        .param("visibleAt", visibleAt);
+        return select.param("queueId", source.id())
+                .param("consumerGroupId", source.primary().id())
+                .param("limit", limit)
+                .query((row, n) -> MoveCandidate.of(row))
+                .list();
+    }
+
+    /** Returns those of the messages that are still at the given positions, and can be moved. */
+    List<MoveCandidate> findAt(Queue source, List<MessagePosition> messages, long now) {
+        int consumerGroupId = source.primary().id();
+        if (source.isFifo()) {
+            return sql(FIND_AT_FIFO, source, messages)
+                    .param("consumerGroupId", ints(messages, message -> consumerGroupId))
+                    .param("messageGroup", texts(messages, MessagePosition::messageGroup))
+                    .param("sequence", longs(messages, MessagePosition::sequence))
+                    .param("now", now)
+                    .query((row, n) -> MoveCandidate.of(row))
+                    .list();
+        }
+        List<MessagePosition> visible =
+                messages.stream().filter(message -> message.visibleAt() <= now).toList();
+        return sql(FIND_AT, source, visible)
+                .param("consumerGroupId", ints(visible, message -> consumerGroupId))
+                .param("bucket", ints(visible, MessagePosition::bucket))
+                .param("visibleAt", longs(visible, MessagePosition::visibleAt))
+                .param("id", longs(visible, MessagePosition::id))
+                .query((row, n) -> MoveCandidate.of(row))
+                .list();
+    }
+
+    /** Locks the message groups of some messages, except those in use, and returns the locked ones. */
+    Set<String> lockMessageGroups(Queue source, List<MoveCandidate> messages) {
+        List<String> wanted = messages.stream()
+                .map(message -> message.key().messageGroup())
+                .distinct()
+                .toList();
+        return new HashSet<>(jdbc.sql(LOCK_MESSAGE_GROUPS)
+                .param("messageGroup", texts(wanted, group -> group))
+                .param("queueId", source.id())
+                .param("consumerGroupId", source.primary().id())
+                .query((row, n) -> row.getString("message_group"))
+                .list());
+    }
+
+    /** Keeps a queue from being purged or deleted. Returns false if it has changed since the caller read it. */
+    boolean lockIfCurrent(Queue queue) {
+        return !jdbc.sql(LOCK_QUEUE)
+                .param("queueId", queue.id())
+                .param("consumerGroupId", queue.primary().id())
+                .param("queueVersion", queue.version())
+                .query((row, n) -> true)
+                .list()
+                .isEmpty();
+    }
+
+    /**
+     * Removes messages of a standard queue, except those that a consumer has received or is receiving. Returns them in
+     * the order of their key.
+     */
+    List<Removed> remove(Queue source, List<MoveCandidate> messages) {
+        int consumerGroupId = source.primary().id();
+        List<Removed> removed = sql(REMOVE, source, messages)
+                .param("consumerGroupId", ints(messages, message -> consumerGroupId))
+                .param("bucket", ints(messages, MoveCandidate::bucket))
+                .param("visibleAt", longs(messages, message -> message.key().visibleAt()))
+                .param("id", longs(messages, message -> message.key().id()))
+                .query((row, n) -> new Removed(DeliveryRow.read(row, n), row.getLong("message_group_hash")))
+                .list();
+        removed.sort(Comparator.comparing(
+                Removed::row, Comparator.comparingLong(DeliveryRow::visibleAt).thenComparingLong(DeliveryRow::id)));
+        return removed;
+    }
+
+    /** The names of the queues that the messages of a queue were dead-lettered from. Reads all its messages. */
+    List<String> origins(Queue queue) {
+        return jdbc.sql(ORIGINS)
+                .param("queueId", queue.id())
+                .param("consumerGroupId", queue.primary().id())
+                .query((row, n) -> row.getString("source"))
+                .list();
+    }
+
+    /** Begins a statement that joins message keys. Each key includes the queue, so that Citus uses the index. */
+    private StatementSpec sql(String statement, Queue queue, List<?> keys) {
+        return new QueuePartition<>(keys, queue.id(), false)
+                .sql(jdbc, statement)
+                .param("queueIds", longs(keys, key -> queue.id()));
+    }
+}

@@ -1,0 +1,52 @@
+package dev.polyqueue.engine.task;
+
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+
+/** Collects the queues that a step uses and the receivers to wake, for {@link TaskRunner} to handle afterwards. */
+public final class StepContext {
+
+    private final QueueCache queues;
+    private final List<Destinations> lookups = new ArrayList<>();
+    private final Map<Integer, Long> wakeupsByConsumerGroup = new HashMap<>();
+
+    StepContext(QueueCache queues) {
+        this.queues = queues;
+    }
+
+    /**
+     * Finds the queues to which the messages of a queue are moved.
+     *
+     * @param destination the name of the only destination, or null to return each message to its source queue
+     */
+    public Destinations destinations(Queue source, @Nullable String destination) {
+        Destinations destinations = new Destinations(queues, source, destination);
+        lookups.add(destinations);
+        return destinations;
+    }
+
+    /** Wakes the waiting receivers of a consumer group once the step has committed. */
+    public void wakeAfterCommit(ConsumerGroup consumerGroup, long now) {
+        wakeupsByConsumerGroup.put(consumerGroup.id(), now);
+    }
+
+    void wake(Receivers receivers) {
+        wakeupsByConsumerGroup.forEach(receivers::wake);
+    }
+
+    /** Evicts the step's queues from the cache, because one of them is outdated. */
+    void evictQueues() {
+        for (Destinations destinations : lookups) {
+            queues.invalidate(destinations.source());
+            destinations.found().forEach(queues::invalidate);
+        }
+    }
+}

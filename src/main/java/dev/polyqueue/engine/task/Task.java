@@ -1,0 +1,18 @@
+package dev.polyqueue.engine.task;
+
+import org.jspecify.annotations.Nullable;
+
+
+/** A stored task, as far as {@link TaskRunner} needs to know it. */
+public interface Task {
+
+    /** The account whose clock the task follows. */
+    String account();
+
+    /** The maximum number of messages per second, or null for no limit. */
+    @Nullable
+    Integer perSecond();
+
+    /** The number of messages changed so far, which is what the rate limits. */
+    long changedMessages();
+}

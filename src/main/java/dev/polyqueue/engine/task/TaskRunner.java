@@ -1,0 +1,136 @@
+package dev.polyqueue.engine.task;
+
+import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.Transactions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Service;
+import org.springframework.util.ErrorHandler;
+
+/**
+ * Runs move tasks and bulk tasks. Every server polls for active tasks, and gives each one step per round. A step is one
+ * transaction that locks the task's row, changes messages and records the progress. So any server can run the next
+ * step, and a crash neither loses nor repeats one.
+ */
+@Service
+public class TaskRunner {
+
+    private static final Pacing ROUNDS = Pacing.times(0).atLeast(Duration.ofMillis(5));
+
+    /** Keeps a failing task, such as a redrive on a full disk, from slowing down the others. */
+    private static final Pacing AFTER_FAILURE =
+            Pacing.times(5).atLeast(Duration.ofMillis(500)).atMost(Duration.ofSeconds(10));
+
+    private record ActiveTask(String id, TaskHandler<?> handler) {}
+
+    private final List<TaskHandler<?>> handlers;
+    private final Transactions transactions;
+    private final QueueCache queues;
+    private final Receivers receivers;
+    private final Clocks clocks;
+    private final ErrorHandler failures;
+    private final TaskRateLimiter rates = new TaskRateLimiter(System::nanoTime);
+
+    /** The {@link System#nanoTime} until which each failed task is skipped. */
+    private final Map<String, Long> retryAt = new ConcurrentHashMap<>();
+
+    /** @param failures the error handler of scheduled jobs */
+    TaskRunner(
+            List<TaskHandler<?>> handlers,
+            Transactions transactions,
+            QueueCache queues,
+            Receivers receivers,
+            Clocks clocks,
+            ErrorHandler failures) {
+        this.handlers = handlers;
+        this.transactions = transactions;
+        this.queues = queues;
+        this.receivers = receivers;
+        this.clocks = clocks;
+        this.failures = failures;
+    }
+
+    @Scheduled(fixedDelay = 500, initialDelay = 500)
+    void runTasks() {
+        ROUNDS.repeat(this::runRound);
+    }
+
+    /** Gives every active task one step, and returns how many tasks have made progress. */
+    public int runRound() {
+        List<ActiveTask> active = transactions.call(this::findActive);
+        Set<String> ids = active.stream().map(ActiveTask::id).collect(Collectors.toSet());
+        rates.keep(ids);
+        retryAt.keySet().retainAll(ids);
+        int progressed = 0;
+        for (ActiveTask task : active) {
+            progressed += runStep(task) ? 1 : 0;
+        }
+        return progressed;
+    }
+
+    private List<ActiveTask> findActive() {
+        List<ActiveTask> active = new ArrayList<>();
+        for (TaskHandler<?> handler : handlers) {
+            handler.findActiveIds().forEach(id -> active.add(new ActiveTask(id, handler)));
+        }
+        return active;
+    }
+
+    private boolean runStep(ActiveTask task) {
+        long startedAt = System.nanoTime();
+        if (startedAt - retryAt.getOrDefault(task.id(), startedAt) < 0) {
+            return false;
+        }
+        try {
+            return tryStep(context -> lockAndStep(task.handler(), task.id(), context))
+                    .orElse(false);
+        } catch (OverloadedException noMemory) {
+            return false; // a later round tries again
+        } catch (RuntimeException failure) {
+            retryAt.put(task.id(), AFTER_FAILURE.nextRunAt(startedAt, System.nanoTime()));
+            failures.handleError(failure);
+            return false;
+        }
+    }
+
+    private <T extends Task> boolean lockAndStep(TaskHandler<T> handler, String id, StepContext context) {
+        T task = handler.tryLock(id).orElse(null);
+        if (task == null) {
+            return false;
+        }
+        long now = clocks.now(task.account());
+        return handler.step(task, rates.allowance(id, task.changedMessages(), task.perSecond(), now), now, context);
+    }
+
+    /**
+     * Runs a step in a transaction, and then wakes the receivers that it names. Also serves changes that are too small
+     * for a task.
+     *
+     * @return empty if the step was rolled back because another server has changed one of its queues. The next attempt
+     *     reads those queues again
+     */
+    public <R> Optional<R> tryStep(Function<StepContext, R> step) {
+        StepContext context = new StepContext(queues);
+        try {
+            R result = transactions.call(() -> step.apply(context));
+            context.wake(receivers);
+            return Optional.of(result);
+        } catch (QueueChangedException byAnotherServer) {
+            context.evictQueues();
+            return Optional.empty();
+        }
+    }
+}
