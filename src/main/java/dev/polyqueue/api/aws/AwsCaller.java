@@ -110,13 +110,13 @@ public final class AwsCaller {
 
     /** Records the call's queue, for traces and the test tools. */
     public void recordQueue(QueueKey queue) {
-        call.recordDestination(queue.name());
-        call.recordQueue(queue.name(), queue.account());
+        call.notes().recordDestination(queue.name());
+        call.notes().recordQueue(queue.name(), queue.account());
     }
 
     /** Collects the per-message outcomes of a batch or a receive. */
     public CallEntries entries() {
-        return call.entries();
+        return call.notes().entries();
     }
 
     /** See {@link ApiCall#ifUndelivered}. */

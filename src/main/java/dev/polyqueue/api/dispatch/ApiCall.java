@@ -20,20 +20,17 @@ public abstract class ApiCall {
     private static final String ATTRIBUTE = ApiCall.class.getName();
     private static final int MAX_PARSED_BYTES = 64 * 1024;
 
+    /** The controller method that the handler mapping has chosen. */
+    private record Operation(HandlerMethod handler, String action, Map<String, String> pathVariables) {}
+
     private final Api api;
     private final ApiRequest request;
     private final long startNanos = System.nanoTime();
-    private final CallEntries entries = new CallEntries();
+    private final CallNotes notes = new CallNotes();
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    private @Nullable HandlerMethod handler;
-    private @Nullable String action;
-    private Map<String, String> pathVariables = Map.of();
+    private @Nullable Operation operation;
     private @Nullable Object principal;
-    private volatile @Nullable String destination;
-    private volatile @Nullable String queueName;
-    private volatile @Nullable String queueOwner;
-    private volatile @Nullable String fault;
     private volatile @Nullable ClaimedMessages claimed;
 
     protected ApiCall(Api api, ApiRequest request) {
@@ -92,41 +89,19 @@ public abstract class ApiCall {
 
     /** The name that its owner has given to the queue of this call, or null. For the test tools; may ask the database. */
     public final @Nullable String queueName() {
-        if (queueName == null) {
+        if (notes.queueName() == null) {
             try {
-                queueName = findQueueName();
+                notes.recordQueueName(findQueueName());
             } catch (RuntimeException unreadable) {
                 return null;
             }
         }
-        return queueName;
+        return notes.queueName();
     }
 
     /** Like {@link #queueName}, but neither asks the database nor parses a long body. */
     public @Nullable String knownQueueName() {
-        return request.isLongerThan(MAX_PARSED_BYTES) ? queueName : queueName();
-    }
-
-    /** The name that {@link #recordQueue} or {@link #queueName} has found so far. */
-    protected final @Nullable String recordedQueueName() {
-        return queueName;
-    }
-
-    /**
-     * Names the queue of this call once the action has found it, which saves the test tools a second search.
-     *
-     * @param owner the account of the queue; null if that is always the caller's
-     */
-    public final void recordQueue(String name, @Nullable String owner) {
-        if (queueName == null) {
-            queueName = name;
-        }
-        queueOwner = owner;
-    }
-
-    /** The account of the queue, if the action has recorded it. */
-    public final @Nullable String queueOwner() {
-        return queueOwner;
+        return request.isLongerThan(MAX_PARSED_BYTES) ? notes.queueName() : queueName();
     }
 
     /** The name of the topic of this call, or null. */
@@ -134,18 +109,8 @@ public abstract class ApiCall {
         return null;
     }
 
-    public final CallEntries entries() {
-        return entries;
-    }
-
-    /** The ID of the fault with which a test has hit this call, or null. */
-    public final @Nullable String fault() {
-        return fault;
-    }
-
-    /** @param id null takes the hit back */
-    public final void recordFault(@Nullable String id) {
-        fault = id;
+    public final CallNotes notes() {
+        return notes;
     }
 
     /** Returns true the first time only. */
@@ -173,22 +138,20 @@ public abstract class ApiCall {
 
     /** The name of the operation, such as {@code SendMessage}; null if no controller method matches. */
     public final @Nullable String action() {
-        return action;
+        return operation == null ? null : operation.action();
     }
 
     /** The variables in the path of the matching method, decoded. */
     public final Map<String, String> pathVariables() {
-        return pathVariables;
+        return operation == null ? Map.of() : operation.pathVariables();
     }
 
     final void select(HandlerMethod method, String name, Map<String, String> variables) {
-        handler = method;
-        action = name;
-        pathVariables = variables;
+        operation = new Operation(method, name, variables);
     }
 
     final @Nullable HandlerMethod handler() {
-        return handler;
+        return operation == null ? null : operation.handler();
     }
 
     /** The key whose signature Spring Security has verified; null if the API is open. */
@@ -199,15 +162,6 @@ public abstract class ApiCall {
     /** For Spring Security. Unlike its context, the call is still there when a result is completed by another thread. */
     public final void authenticated(Object key) {
         principal = key;
-    }
-
-    /** Names the queue or topic, for traces. */
-    public final void recordDestination(String name) {
-        destination = name;
-    }
-
-    final @Nullable String destination() {
-        return destination;
     }
 
     /**

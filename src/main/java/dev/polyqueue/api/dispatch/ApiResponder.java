@@ -5,7 +5,6 @@ import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.platform.tracing.ObservedRequest;
-import java.lang.reflect.Method;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +16,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.web.method.ControllerAdviceBean;
-import org.springframework.web.method.annotation.ExceptionHandlerMethodResolver;
 
 /**
  * Turns the outcome of a call into its response. Spring's own handling of futures would run Spring MVC a second time and write
@@ -31,7 +28,7 @@ public final class ApiResponder {
     /** Some clients close their side of the connection as soon as they have sent the request, but still read the response. */
     private static final long MAX_HALF_CLOSED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final Map<Api, Advice> advices = new EnumMap<>(Api.class);
+    private final Map<Api, ApiAdvice> advices = new EnumMap<>(Api.class);
     private final RequestObserver observer;
 
     private final @Nullable CallListener listener;
@@ -44,7 +41,7 @@ public final class ApiResponder {
             Class<?> type = Objects.requireNonNull(context.getType(controller));
             Api api = Objects.requireNonNull(context.findAnnotationOnBean(controller, ApiController.class))
                     .value();
-            advices.computeIfAbsent(api, missing -> Advice.of(type, all));
+            advices.computeIfAbsent(api, missing -> ApiAdvice.of(type, all));
         }
     }
 
@@ -96,7 +93,7 @@ public final class ApiResponder {
             call.settle(Outcome.WITHHELD);
             Object error = Objects.requireNonNull(advices.get(call.api())).handle(cause, call);
             ApiResponse response = render(call, error, null);
-            if (call.fault() == null) {
+            if (call.notes().faultId() == null) {
                 observer.failed(observed(call, response), cause);
             } else {
                 observer.answered(observed(call, response)); // nobody needs a warning of what a test has asked for
@@ -128,33 +125,6 @@ public final class ApiResponder {
         String action = Objects.requireNonNullElse(call.action(), "unknown");
         String api = call.api().label();
         return new ObservedRequest(
-                call.request(), api, action, call.destination(), response.status(), call.elapsedNanos());
-    }
-
-    /** The {@code @RestControllerAdvice} of an API. It also handles what fails before a controller method has been chosen. */
-    private record Advice(ControllerAdviceBean bean, ExceptionHandlerMethodResolver methods) {
-
-        static Advice of(Class<?> controller, List<ControllerAdviceBean> all) {
-            return all.stream()
-                    .filter(advice -> advice.isApplicableToBeanType(controller))
-                    .map(advice -> new Advice(
-                            advice, new ExceptionHandlerMethodResolver(Objects.requireNonNull(advice.getBeanType()))))
-                    .filter(advice -> advice.methods.resolveMethodByExceptionType(Throwable.class) != null)
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("No advice handles every Throwable of " + controller));
-        }
-
-        /** Calls the closest {@code @ExceptionHandler}, whose parameters are the failure and the call, in any order. */
-        @Nullable
-        Object handle(Throwable failure, ApiCall call) {
-            Method method = Objects.requireNonNull(methods.resolveMethodByExceptionType(failure.getClass()));
-            Object[] arguments = new Object[method.getParameterCount()];
-            Class<?>[] types = method.getParameterTypes();
-            for (int i = 0; i < types.length; i++) {
-                arguments[i] = types[i].isInstance(call) ? call : failure;
-            }
-            ReflectionUtils.makeAccessible(method);
-            return ReflectionUtils.invokeMethod(method, bean.resolveBean(), arguments);
-        }
+                call.request(), api, action, call.notes().destination(), response.status(), call.elapsedNanos());
     }
 }

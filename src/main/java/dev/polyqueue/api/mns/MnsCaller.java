@@ -78,7 +78,7 @@ public final class MnsCaller {
 
     /** Collects the per-message outcomes of a batch or a receive. */
     public CallEntries entries() {
-        return call.entries();
+        return call.notes().entries();
     }
 
     /** Tells a long poll whether the caller is still waiting. */

@@ -190,7 +190,7 @@ public final class Fault {
                 && (request.topic() == null || request.topic().equals(call.topicName()))
                 && hit();
         if (hit) {
-            call.recordFault(id);
+            call.notes().recordFault(id);
         }
         return hit;
     }

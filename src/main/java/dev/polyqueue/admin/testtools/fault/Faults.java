@@ -97,12 +97,12 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
         if (faults.isEmpty()) {
             return faults;
         }
-        List<Delivery> messages = call.entries().deliveries();
+        List<Delivery> messages = call.notes().entries().deliveries();
         Fault ofMessages = messages.isEmpty() ? null : byDelivery.getIfPresent(messages.get(0));
-        return call.fault() == null && ofMessages == null
+        return call.notes().faultId() == null && ofMessages == null
                 ? List.of()
                 : faults.stream()
-                        .filter(fault -> fault.equals(ofMessages) || fault.id().equals(call.fault()))
+                        .filter(fault -> fault.equals(ofMessages) || fault.id().equals(call.notes().faultId()))
                         .toList();
     }
 
@@ -207,9 +207,9 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
 
     private static <R> CompletableFuture<? extends R> withFailedEntries(
             Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
-        call.entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.api()));
+        call.notes().entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.api()));
         return action.get().whenComplete((result, failure) -> {
-            if (call.entries().count() == null) { // the whole batch failed for another reason
+            if (call.notes().entries().count() == null) { // the whole batch failed for another reason
                 undoHit(fault, call);
             }
         });
@@ -232,7 +232,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
 
     private static void undoHit(Fault fault, ApiCall call) {
         fault.undoHit();
-        call.recordFault(null);
+        call.notes().recordFault(null);
     }
 
     /** A waiting receive that no fault hit when it started. A fault that is added while it waits can still hit it. */
@@ -275,7 +275,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
                 if (hit.isPresent()) {
                     Fault late = hit.get();
                     boolean tooLate = late.effect().preventsAction()
-                            && !call.entries().deliveries().isEmpty();
+                            && !call.notes().entries().deliveries().isEmpty();
                     if (!tooLate && !late.isRemoved()) {
                         return Faults.<R>after(late, worker, () -> run(late, call, () -> result));
                     }

@@ -90,11 +90,11 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         String account = accountOf(call);
         String owner = ownerOf(call, account);
         List<Fault> hitBy = faults.thatHit(call);
-        String fault = call.fault() != null || hitBy.isEmpty()
-                ? call.fault()
+        String fault = call.notes().faultId() != null || hitBy.isEmpty()
+                ? call.notes().faultId()
                 : hitBy.get(0).id();
         boolean isReceive = apis.get().isReceive(call.api(), call.action());
-        CallEntries entries = call.entries();
+        CallEntries entries = call.notes().entries();
         Integer count = entries.count();
         // MNS reports an empty receive as an error.
         boolean foundNothing = isReceive && count != null && count == 0 && status != 0 && !isInjected(hitBy);
@@ -152,7 +152,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
     }
 
     private static String ownerOf(ApiCall call, String account) {
-        String owner = call.queueOwner();
+        String owner = call.notes().queueOwner();
         return owner == null || owner.equals(account) ? account : owner;
     }
 

@@ -138,7 +138,7 @@ final class OciCall extends ApiCall implements OciCaller {
     /** The queue's display name, or its OCID if the request ended before the queue was looked up. */
     @Override
     public @Nullable String knownQueueName() {
-        String name = recordedQueueName();
+        String name = notes().queueName();
         String id = pathVariables().get("queueId");
         if (name == null) {
             return id;
@@ -149,7 +149,7 @@ final class OciCall extends ApiCall implements OciCaller {
     /** Also records the queue's name, since every operation on a queue calls this. */
     @Override
     public void checkMayUseQueue(String displayName) {
-        recordQueue(displayName, null);
+        notes().recordQueue(displayName, null);
         OciCaller.super.checkMayUseQueue(displayName);
     }
 
