@@ -2,11 +2,15 @@ package dev.polyqueue;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -14,6 +18,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -22,7 +28,12 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.polyqueue.engine.sql.BoundStatement;
+import dev.polyqueue.engine.transaction.Shards;
+import dev.polyqueue.engine.transaction.TransactionExecutor;
+import dev.polyqueue.engine.transaction.Transactions;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -30,6 +41,12 @@ import java.util.Date;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.springframework.data.repository.Repository;
+import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Rules for the dependencies between packages. */
 @AnalyzeClasses(packages = "dev.polyqueue", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -82,6 +99,51 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "org.springframework.web..", "org.springframework.http..", "jakarta.servlet..", "java.net.http..");
+
+    /** The packages that implement transactions and statements for the others. */
+    private static final String[] DATABASE_SUPPORT = {
+        "dev.polyqueue.engine.transaction..",
+        "dev.polyqueue.engine.sql..",
+        "dev.polyqueue.engine.citus..",
+        "dev.polyqueue.platform.database..",
+        "dev.polyqueue.platform.cluster..",
+        "dev.polyqueue.platform.postgres.."
+    };
+
+    @ArchTest
+    static final ArchRule ONLY_SERVICES_BEGIN_TRANSACTIONS = noClasses()
+            .that(not(belongTo(annotatedWith(Service.class))))
+            .and()
+            .resideOutsideOfPackages(DATABASE_SUPPORT)
+            .should()
+            .dependOnClassesThat(
+                    belongToAnyOf(Transactional.class, TransactionOperations.class, TransactionTemplate.class))
+            .orShould()
+            .accessTargetWhere(method(Transactions.class, "call")
+                    .or(method(TransactionExecutor.class, "submit"))
+                    .or(method(Shards.class, "poll|maintain")));
+
+    @ArchTest
+    static final ArchRule ONLY_REPOSITORIES_HOLD_STATEMENTS = noClasses()
+            .that(not(belongTo(annotatedWith(org.springframework.stereotype.Repository.class))))
+            .and()
+            .resideOutsideOfPackages(DATABASE_SUPPORT)
+            .should()
+            .dependOnClassesThat(assignableTo(JdbcClient.class).or(assignableTo(JdbcOperations.class)))
+            .orShould()
+            .accessTargetWhere(
+                    method(BoundStatement.class, "<init>").or(method(EntityManager.class, "create.*Query")));
+
+    private static DescribedPredicate<JavaAccess<?>> method(Class<?> owner, String namePattern) {
+        return DescribedPredicate.describe(
+                owner.getSimpleName() + "." + namePattern,
+                access -> access.getTargetOwner().isAssignableTo(owner)
+                        && access.getName().matches(namePattern));
+    }
+
+    @ArchTest
+    static final ArchRule EXCEPTIONS_END_IN_EXCEPTION =
+            classes().that().areAssignableTo(Exception.class).should().haveSimpleNameEndingWith("Exception");
 
     @ArchTest
     static final ArchRule NOBODY_COMMITS_BY_HAND = noClasses().should().callMethod(Connection.class, "commit");

@@ -102,10 +102,12 @@ class AccountClockRepository {
 
     private final JdbcClient jdbc;
     private final Shards shards;
+    private final AccountConsumerGroupRepository consumerGroups;
 
-    AccountClockRepository(JdbcClient jdbc, Shards shards) {
+    AccountClockRepository(JdbcClient jdbc, Shards shards, AccountConsumerGroupRepository consumerGroups) {
         this.jdbc = jdbc;
         this.shards = shards;
+        this.consumerGroups = consumerGroups;
     }
 
     void save(SavedClock clock) {
@@ -135,7 +137,7 @@ class AccountClockRepository {
      */
     void moveBack(String account, long now, long leadMillis) {
         for (Shard<AccountConsumerGroup> shard :
-                shards.split(AccountConsumerGroup.of(jdbc, account), AccountConsumerGroup::queueId)) {
+                shards.split(consumerGroups.findByAccount(account), AccountConsumerGroup::queueId)) {
             shard.sql(jdbc, MOVE_BACK)
                     .param("consumerGroups", ints(shard.rows(), AccountConsumerGroup::id))
                     .param("now", now)

@@ -102,18 +102,20 @@ class DueMessageRepository {
 
     private final JdbcClient jdbc;
     private final Shards shards;
+    private final AccountConsumerGroupRepository consumerGroups;
     private final MessageGroupRepository messageGroups;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
     DueMessageRepository(
             JdbcClient jdbc,
-            Shards shards,
+            Shards shards, AccountConsumerGroupRepository consumerGroups,
             MessageGroupRepository messageGroups,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.jdbc = jdbc;
         this.shards = shards;
+        this.consumerGroups = consumerGroups;
         this.messageGroups = messageGroups;
         this.commitOrder = commitOrder;
         this.observer = observer;
@@ -171,7 +173,7 @@ class DueMessageRepository {
     }
 
     private List<Shard<AccountConsumerGroup>> shardsOf(String account) {
-        return shards.split(AccountConsumerGroup.of(jdbc, account), AccountConsumerGroup::queueId);
+        return shards.split(consumerGroups.findByAccount(account), AccountConsumerGroup::queueId);
     }
 
     private StatementSpec sql(String statement, Shard<AccountConsumerGroup> shard, long now) {

@@ -1,9 +1,7 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.engine.transaction.ChangeCounter;
 import dev.polyqueue.engine.transaction.Transactions;
-import jakarta.persistence.EntityManager;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,30 +14,20 @@ import org.springframework.stereotype.Component;
 @Component
 public class TopicCache {
 
-    private final TopicRepository repository;
-    private final EntityManager entities;
-    private final ChangeCounter changeCounter;
-    private final Transactions transactions;
+    private final TopicLoader loader;
     private final Map<TopicKey, Topic> byKey = new ConcurrentHashMap<>();
     private final Map<Long, Topic> byId = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
     private volatile long lastChangeNumber = Long.MIN_VALUE;
 
-    TopicCache(
-            TopicRepository repository,
-            EntityManager entities,
-            ChangeCounter changeCounter,
-            Transactions transactions) {
-        this.entities = entities;
-        this.repository = repository;
-        this.changeCounter = changeCounter;
-        this.transactions = transactions;
+    TopicCache(TopicLoader loader) {
+        this.loader = loader;
     }
 
     /** The topic, from the cache if possible. */
     Optional<Topic> find(TopicKey key) {
         Topic known = byKey.get(key);
-        return known != null ? Optional.of(known) : read(() -> repository.find(key));
+        return known != null ? Optional.of(known) : read(() -> loader.find(key));
     }
 
     /** The topic with the given subscription, from the cache if possible; empty if either no longer exists. */
@@ -48,7 +36,7 @@ public class TopicCache {
         if (known != null && known.subscription(subscriptionId).isPresent()) {
             return Optional.of(known);
         }
-        return read(() -> repository.findById(topicId))
+        return read(() -> loader.find(topicId))
                 .filter(topic -> topic.subscription(subscriptionId).isPresent());
     }
 
@@ -65,29 +53,19 @@ public class TopicCache {
         if (byKey.isEmpty() && byId.isEmpty()) {
             return; // nothing can be outdated, and a later call still notices the change
         }
-        long number = transactions.call(changeCounter::read);
+        long number = loader.changeNumber();
         if (number != lastChangeNumber) {
             lastChangeNumber = number;
             clear();
         }
     }
 
-    private Optional<Topic> read(Supplier<Optional<TopicEntity>> lookup) {
+    private Optional<Topic> read(Supplier<Optional<Topic>> lookup) {
         long before = changes.get();
-        Optional<Topic> found = transactions.call(() -> lookup.get().map(this::detach));
+        Optional<Topic> found = lookup.get();
         // Cached only after the commit, because an uncommitted change may still be rolled back.
         found.ifPresent(topic -> Transactions.afterCommit(() -> remember(topic, before)));
         return found;
-    }
-
-    /**
-     * Converts the entity and detaches it. Otherwise a later lock in the same transaction would get this state from
-     * Hibernate instead of the current row.
-     */
-    Topic detach(TopicEntity entity) {
-        Topic topic = entity.toTopic();
-        entities.detach(entity);
-        return topic;
     }
 
     private void remember(Topic topic, long expectedChanges) {

@@ -29,6 +29,7 @@ public class TopicService {
 
     private final TopicRepository repository;
     private final TopicCache cache;
+    private final TopicLoader loader;
     private final PushService pushes;
     private final Confirmations confirmations;
     private final ChangeCounter changes;
@@ -37,12 +38,14 @@ public class TopicService {
     TopicService(
             TopicRepository repository,
             TopicCache cache,
+            TopicLoader loader,
             PushService pushes,
             Confirmations confirmations,
             ChangeCounter changes,
             Clocks clocks) {
         this.repository = repository;
         this.cache = cache;
+        this.loader = loader;
         this.pushes = pushes;
         this.confirmations = confirmations;
         this.changes = changes;
@@ -52,7 +55,7 @@ public class TopicService {
     /** Reads the topic from the database. */
     @Transactional(readOnly = true)
     public Optional<Topic> find(TopicKey key) {
-        return repository.find(key).map(cache::detach);
+        return repository.find(key).map(loader::detach);
     }
 
     /** The topic, from the cache if possible. */
@@ -222,6 +225,6 @@ public class TopicService {
     }
 
     private List<Topic> toTopics(List<TopicEntity> entities) {
-        return entities.stream().map(cache::detach).toList();
+        return entities.stream().map(loader::detach).toList();
     }
 }

@@ -16,7 +16,7 @@ class SubscriptionExpiryIT {
     private final String topic = sns.topic();
 
     private List<String> storedAfterTheJob(String topicArn) {
-        sns.server.bean(SubscriptionExpiryJob.class).removeExpired();
+        sns.server.bean(SubscriptionExpiryService.class).removeExpired();
         return sns
                 .server
                 .bean(TopicService.class)

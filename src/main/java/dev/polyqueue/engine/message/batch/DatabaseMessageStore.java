@@ -38,13 +38,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.stereotype.Component;
+import org.springframework.stereotype.Service;
 
 /**
  * Keeps messages in PostgreSQL. Each change becomes a job for the writer, which commits concurrent jobs together. Work
  * that may read a whole queue gets a transaction of its own, so that it does not hold up the writer.
  */
-@Component
+@Service
 class DatabaseMessageStore implements MessageStore, DeliveryStore {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseMessageStore.class);

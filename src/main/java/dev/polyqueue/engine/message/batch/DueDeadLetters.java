@@ -20,14 +20,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.stereotype.Component;
+import org.springframework.stereotype.Service;
 
 /**
  * Moves MNS dead letters, which are due when their last visibility timeout ends even if nobody receives from their
  * queue. It runs twice a second, and before anybody looks at the source or the target. The moves are jobs of the
  * writer, so a caller also waits for a move that is already running.
  */
-@Component
+@Service
 class DueDeadLetters {
 
     private static final CompletableFuture<Integer> NONE = CompletableFuture.completedFuture(0);

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import org.springframework.stereotype.Service;
 
 /**
  * Counts the deliveries of a consumer group and their size. A small consumer group is counted on every request, so that
  * changes show immediately. The count of a large one is cached for 50 times as long as it took, at least a second, so
  * that counting takes no more than 2% of a processor. Simultaneous requests share one count.
  */
-@Component
+@Service
 class CountCache {
 
     private static final Pacing COUNT_PACING = Pacing.times(50).atLeast(Duration.ofSeconds(1));

@@ -9,12 +9,13 @@ import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageSql;
+import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.message.search.QueueDepths.Move;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,12 +23,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import org.springframework.transaction.annotation.Transactional;
 
 /** Counts the messages in the tables. */
 @Repository
-@Transactional(readOnly = true, timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
-class QueueDepthRepository implements QueueDepths {
+class QueueDepthRepository {
 
     private static final String CONSUMER_GROUPS = """
             SELECT queue.id AS queue_id, queue.provider, queue.account, queue.region, queue.name,
@@ -120,8 +119,7 @@ class QueueDepthRepository implements QueueDepths {
         this.shards = shards;
     }
 
-    @Override
-    public List<Depth> depths() {
+    List<Depth> depths() {
         List<Counted> all = jdbc.sql(CONSUMER_GROUPS).query(Counted::read).list();
         Times times = clocks.times();
         return shards.split(all, Counted::queueId).stream()
@@ -150,8 +148,7 @@ class QueueDepthRepository implements QueueDepths {
                 .list();
     }
 
-    @Override
-    public List<Move> moves() {
+    List<Move> moves() {
         return jdbc.sql(MOVES)
                 .query((row, n) -> new Move(row.getLong("queue_id"), row.getLong("moved"), row.getLong("to_move")))
                 .list();

@@ -6,18 +6,18 @@ import dev.polyqueue.engine.transaction.Transactions;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.stereotype.Component;
+import org.springframework.stereotype.Service;
 
 /** Removes the subscriptions that have expired, such as those that nobody has confirmed. */
-@Component
-class SubscriptionExpiryJob {
+@Service
+class SubscriptionExpiryService {
 
     private final TopicRepository repository;
     private final TopicService topics;
     private final Transactions transactions;
     private final Clocks clocks;
 
-    SubscriptionExpiryJob(TopicRepository repository, TopicService topics, Transactions transactions, Clocks clocks) {
+    SubscriptionExpiryService(TopicRepository repository, TopicService topics, Transactions transactions, Clocks clocks) {
         this.repository = repository;
         this.topics = topics;
         this.transactions = transactions;
