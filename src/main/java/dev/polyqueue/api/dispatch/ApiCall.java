@@ -12,8 +12,8 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.HandlerMethod;
 
 /**
- * A request as one API reads it. {@link ApiRoutingFilter} determines API and action once and records them here. Spring Security and
- * the dispatcher both use this result, so no request can be authorized as one action and run as another.
+ * A request as one API reads it. {@link ApiRoutingFilter} determines API and action once and records them here. Spring
+ * Security and the dispatcher both use this result, so no request can be authorized as one action and run as another.
  */
 public abstract class ApiCall {
 
@@ -59,7 +59,9 @@ public abstract class ApiCall {
      */
     protected abstract String route();
 
-    /** What {@code @RequestParam} and the {@code params} of a mapping see. Called after {@link #route}. */
+    /**
+     * The parameters for {@code @RequestParam} and for the {@code params} of a mapping. Called after {@link #route}.
+     */
     protected Map<String, String> parameters() {
         return Map.of();
     }
@@ -67,14 +69,16 @@ public abstract class ApiCall {
     /** Called once {@link #action} is known, before Spring Security. May throw the API's error. */
     protected void routed() {}
 
-    /** The error for a request that no controller method matches. Thrown after Spring Security has accepted the caller, unless
-     * {@link #routed} throws it. */
+    /**
+     * The error for a request that no controller method matches. Thrown after Spring Security has accepted the caller,
+     * unless {@link #routed} throws it.
+     */
     protected abstract RuntimeException noSuchOperation();
 
     /**
      * Writes a result or an error in the API's format. Called for every response.
      *
-     * @param body what the controller or the advice has returned, without its {@code ResponseEntity}; null for none
+     * @param body the result of the controller or the advice, without its {@code ResponseEntity}; null for none
      * @param response already has the status and the headers of that entity
      */
     protected abstract void render(@Nullable Object body, ApiResponse response);
@@ -82,12 +86,12 @@ public abstract class ApiCall {
     /** The account of the caller. */
     public abstract String account();
 
-    /** Reads from the request which queue it is for. May ask the database, and may throw the API's error. */
+    /** Reads the queue name from the request. May query the database, and may throw the API's error. */
     protected @Nullable String findQueueName() {
         return null;
     }
 
-    /** The name that its owner has given to the queue of this call, or null. For the test tools; may ask the database. */
+    /** The queue name as its owner has chosen it, or null. Used by the test tools; may query the database. */
     public final @Nullable String queueName() {
         if (notes.queueName() == null) {
             try {
@@ -99,7 +103,7 @@ public abstract class ApiCall {
         return notes.queueName();
     }
 
-    /** Like {@link #queueName}, but neither asks the database nor parses a long body. */
+    /** Like {@link #queueName}, but neither queries the database nor parses a long body. */
     public @Nullable String knownQueueName() {
         return request.isLongerThan(MAX_PARSED_BYTES) ? notes.queueName() : queueName();
     }
@@ -159,16 +163,21 @@ public abstract class ApiCall {
         return principal;
     }
 
-    /** For Spring Security. Unlike its context, the call is still there when a result is completed by another thread. */
+    /**
+     * Records the verified key. Unlike Spring Security's context, the call is still available when another thread
+     * completes the result.
+     */
     public final void authenticated(Object key) {
         principal = key;
     }
 
     /**
-     * Announces that the result holds claimed messages. To be called before the result is complete.
+     * Registers the claimed messages in the result. Must be called before the result is complete.
      *
-     * @param bytes about how large the result is once it is rendered; it counts against the memory budget until then
-     * @param undo makes the messages visible again; called if the client does not get the whole response. Must not block
+     * @param bytes the approximate size of the rendered result, which counts against the memory budget until it is
+     *     rendered
+     * @param undo makes the messages visible again; called if the client does not get the whole response. Must not
+     *     block
      */
     public final void ifUndelivered(long bytes, Runnable undo) {
         claimed = new ClaimedMessages(request.exchange(), bytes, undo);

@@ -9,11 +9,12 @@ import java.lang.annotation.Target;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A {@link RestController} of a queue API. Its methods are mapped by the API's {@link ApiHandlerMapping}, and get only requests that
- * the API's {@link ApiDetector} has claimed.
+ * A {@link RestController} of a queue API. Its methods are mapped by the API's {@link ApiHandlerMapping}, and get only
+ * requests that the API's {@link ApiDetector} has claimed.
  *
- * <p>They return a record, a {@code ResponseEntity}, nothing, or a {@code CompletableFuture} of one of these, which {@link
- * ApiCall#render} writes in the API's format. Failures go to the {@code @RestControllerAdvice} for the controller's package.
+ * <p>They return a record, a {@code ResponseEntity}, nothing, or a {@code CompletableFuture} of one of these, which
+ * {@link ApiCall#render} writes in the API's format. Failures go to the {@code @RestControllerAdvice} for the
+ * controller's package.
  */
 @Documented
 @Target(ElementType.TYPE)

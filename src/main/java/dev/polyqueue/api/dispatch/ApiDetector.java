@@ -4,8 +4,8 @@ import dev.polyqueue.platform.http.ApiRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes the requests of an API. The APIs share a port and paths, so beans of this type are asked in their {@code @Order}, which is
- * one of the constants here, and the first that claims a request gets it.
+ * Recognizes the requests of an API. The APIs share a port and paths, so beans of this type are asked in their
+ * {@code @Order}, which is one of the constants here, and the first that claims a request gets it.
  */
 @FunctionalInterface
 public interface ApiDetector {
@@ -34,7 +34,10 @@ public interface ApiDetector {
     /** Last, because the query protocol treats any path with two segments as that of a queue. */
     int SQS_QUERY = 600;
 
-    /** Returns the call if the request is for this API, else null. Refuses nothing: that is for {@link ApiCall#route}. */
+    /**
+     * Returns the call if the request is for this API, else null. Never throws: {@link ApiCall#route} refuses invalid
+     * requests.
+     */
     @Nullable
     ApiCall detect(ApiRequest request);
 }

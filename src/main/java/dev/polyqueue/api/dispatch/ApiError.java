@@ -3,7 +3,7 @@ package dev.polyqueue.api.dispatch;
 /** An error of a queue API as its clients see it. Exceptions and the bodies of responses implement it. */
 public interface ApiError {
 
-    /** What clients distinguish errors by, such as {@code QueueNotExist}. */
+    /** The error code, such as {@code QueueNotExist}. */
     String code();
 
     /** The text for humans. May quote the request, with its secrets. */

@@ -14,7 +14,7 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHandlerMethod;
 
-/** Spring's adapter for controller methods, which passes the outcome of a call of an API to {@link ApiResponder}. */
+/** Extends Spring's adapter for controller methods, to pass the outcome of an API call to {@link ApiResponder}. */
 final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
 
     private final List<ApiArgumentResolver> resolvers;
@@ -68,8 +68,8 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                 responder.respond(current, future(invokeForRequest(request, container, provided)), getResponseStatus());
             } catch (Exception | Error failure) {
                 if (faults != null) {
-                    current.queueName(); // for the journal. No action has looked for the queue, and only this thread
-                    // may
+                    // Looks up the queue for the journal now, because other threads must not block for it
+                    current.queueName();
                 }
                 responder.fail(current, failure);
             }

@@ -20,8 +20,9 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import org.springframework.web.util.ServletRequestPathUtils;
 
 /**
- * Maps the requests of one API to the methods of its {@link ApiController}s. It is asked once, by {@link ApiRoutingFilter}, because
- * Spring Security needs the action. The dispatcher later gets that choice from {@link SelectedHandlerMapping}.
+ * Maps the requests of one API to the methods of its {@link ApiController}s. It is asked once, by
+ * {@link ApiRoutingFilter}, because Spring Security needs the action. The dispatcher later gets that choice from
+ * {@link SelectedHandlerMapping}.
  */
 public class ApiHandlerMapping extends RequestMappingHandlerMapping {
 
@@ -42,7 +43,7 @@ public class ApiHandlerMapping extends RequestMappingHandlerMapping {
         return controller != null && controller.value() == api;
     }
 
-    /** The name of the operation that a method implements. By default, that of the method with a capital letter. */
+    /** The name of the operation that a method implements. Defaults to the capitalized method name. */
     protected String actionOf(HandlerMethod handler) {
         return StringUtils.capitalize(handler.getMethod().getName());
     }
@@ -67,7 +68,7 @@ public class ApiHandlerMapping extends RequestMappingHandlerMapping {
         }
     }
 
-    /** Finds nothing for the dispatcher, which asks only for requests that are for no API. */
+    /** Returns null, because the dispatcher asks only about requests that belong to no API. */
     @Override
     protected final @Nullable HandlerMethod getHandlerInternal(HttpServletRequest request) {
         return null;
@@ -82,7 +83,9 @@ public class ApiHandlerMapping extends RequestMappingHandlerMapping {
                 : null;
     }
 
-    /** The APIs have their own errors for a wrong method or a missing parameter: see {@link ApiCall#noSuchOperation}. */
+    /**
+     * The APIs have their own errors for a wrong method or a missing parameter: see {@link ApiCall#noSuchOperation}.
+     */
     @Override
     protected @Nullable HandlerMethod handleNoMatch(
             Set<RequestMappingInfo> infos, String lookupPath, HttpServletRequest request) {

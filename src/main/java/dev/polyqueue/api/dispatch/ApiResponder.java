@@ -19,13 +19,16 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.method.ControllerAdviceBean;
 
 /**
- * Turns the outcome of a call into its response. Spring's own handling of futures would run Spring MVC a second time and write
- * with blocking calls, which costs several times the processor time of a send.
+ * Turns the outcome of a call into its response. Spring's own handling of futures would run Spring MVC a second time
+ * and write with blocking calls, which costs several times the processor time of a send.
  */
 @Component
 public final class ApiResponder {
 
-    /** Some clients close their side of the connection as soon as they have sent the request, but still read the response. */
+    /**
+     * Some clients close their side of the connection as soon as they have sent the request, but still read the
+     * response.
+     */
     private static final long MAX_HALF_CLOSED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Map<Api, ApiAdvice> advices = new EnumMap<>(Api.class);
@@ -45,7 +48,7 @@ public final class ApiResponder {
         }
     }
 
-    /** Makes sure that the listener hears of the end of a call even if its client leaves before there is a response. */
+    /** Ensures that the listener is told about the end of a call, even if the client leaves before the response. */
     void begin(ApiCall call) {
         if (listener != null) {
             call.request().exchange().whenClosed(() -> ended(call, 0, null));
@@ -63,7 +66,7 @@ public final class ApiResponder {
         respond(call, CompletableFuture.failedFuture(failure), null);
     }
 
-    /** @param status that of the method's {@code @ResponseStatus}, or null */
+    /** @param status the value of the method's {@code @ResponseStatus}, or null */
     void respond(ApiCall call, CompletableFuture<?> outcome, @Nullable HttpStatusCode status) {
         if (listener != null && !outcome.isDone()) {
             listener.pending(call);
@@ -81,7 +84,7 @@ public final class ApiResponder {
             }
             ApiResponse response = render(call, result, status);
             call.settle(Outcome.SENT);
-            observer.answered(observed(call, response));
+            observer.responded(observed(call, response));
             ended(call, response.status(), null);
             return response;
         } catch (RuntimeException | Error failure) {
@@ -96,7 +99,7 @@ public final class ApiResponder {
             if (call.notes().faultId() == null) {
                 observer.failed(observed(call, response), cause);
             } else {
-                observer.answered(observed(call, response)); // nobody needs a warning of what a test has asked for
+                observer.responded(observed(call, response)); // no warning for an injected fault
             }
             ended(call, response.status(), error instanceof ResponseEntity<?> entity ? entity.getBody() : error);
             return response;

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.WebUtils;
 
-/** Finds the API of a request with the {@link ApiDetector}s, and its controller method with that API's {@link ApiHandlerMapping}. */
+/**
+ * Finds the API of a request with the {@link ApiDetector}s, and its controller method with that API's
+ * {@link ApiHandlerMapping}.
+ */
 @Component
 final class ApiRouter {
 

@@ -16,7 +16,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /** Determines the API and the action of a request: once, after its body has been read and before Spring Security. */
 final class ApiRoutingFilter extends OncePerRequestFilter {
 
-    /** Needs no slot: only a few checks wait at a time, and a busy server must not look dead. */
+    /** Health checks need no slot: only a few wait at a time, and a busy server must not look dead. */
     private static final Pattern HEALTH = Pattern.compile("/health|/actuator/health(/\\w+)?");
 
     private final Supplier<ApiRouter> router;
@@ -36,7 +36,10 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
         }
     }
 
-    /** Makes the checks for requests to the server's own pages that the APIs make in their own formats. */
+    /**
+     * Checks the host, the size and the limits for the server's own endpoints. The APIs do that themselves, with their
+     * own errors.
+     */
     private static boolean admit(ApiRequest request, HttpServletResponse response) throws IOException {
         Optional<String> hostRefusal = request.hostRefusal();
         if (hostRefusal.isPresent()) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a batch, or the messages of a receive: which of them a test lets fail, and what has become of them. */
+/** Tracks the entries of a batch or the messages of a receive, for injected faults and the request journal. */
 public final class CallEntries {
 
     private volatile int toFail;
@@ -16,14 +16,14 @@ public final class CallEntries {
 
     CallEntries() {}
 
-    /** Lets the first entries fail with an error of the call's API. */
+    /** Makes the first entries fail with an error of the call's API. */
     public void failFirst(int entries, RuntimeException error) {
         injected = error;
         toFail = entries;
     }
 
     /**
-     * Throws the API's error if a test lets an entry fail. To be called before anything is done for the entry.
+     * Throws the API's error if a fault was injected for this entry. Must be called before the entry is processed.
      *
      * @param index from 0
      */
@@ -45,7 +45,7 @@ public final class CallEntries {
         count = messages.size();
     }
 
-    /** How many entries or messages there are; null if the call is neither a batch nor a receive, or failed as a whole. */
+    /** The number of entries or messages; null if the call is neither a batch nor a receive, or failed as a whole. */
     public @Nullable Integer count() {
         return count;
     }

@@ -3,16 +3,21 @@ package dev.polyqueue.api.dispatch;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.platform.http.Exchange;
 
-/** The messages in the result of a receive. Unless the client gets them, they are made visible again when the exchange is over. */
+/**
+ * The messages in the result of a receive. Unless the client gets them, they are made visible again when the exchange
+ * is over.
+ */
 final class ClaimedMessages {
 
-    /** What becomes of the result. */
+    /** The fate of the result. */
     enum Outcome {
         /** It is sent, which can still fail. */
         SENT,
         /** The client gets an error instead. */
         WITHHELD,
-        /** A test simulates a response that is lost on its way. No server notices that, so the messages stay in flight. */
+        /**
+         * A test simulates a response that is lost on its way. No server notices that, so the messages stay in flight.
+         */
         LOST
     }
 

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs requests that their callers are not allowed to make, in one line a minute at most. */
+/** Logs denied requests, at most one line per minute. */
 final class RefusalLog {
 
     private static final Logger log = LoggerFactory.getLogger(RefusalLog.class);
@@ -26,7 +26,7 @@ final class RefusalLog {
 
     /**
      * @param client the caller's IP address
-     * @param reason what the caller was told. Only its first line is logged
+     * @param reason the error message for the caller. Only its first line is logged
      */
     synchronized void refused(String action, String client, String reason) {
         number++;

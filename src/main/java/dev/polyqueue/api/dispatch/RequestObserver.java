@@ -53,11 +53,11 @@ final class RequestObserver implements MeterBinder {
     }
 
     /** Records a call whose response has been handed to the web server. */
-    void answered(ObservedRequest request) {
+    void responded(ObservedRequest request) {
         record(request, Outcome.of(request.status()));
     }
 
-    /** Like {@link #answered}, and logs the failure if the caller was denied access. */
+    /** Like {@link #responded}, and logs the failure if the caller was denied access. */
     void failed(ObservedRequest request, Throwable failure) {
         Outcome outcome = failure instanceof ApiError error && error.deniesAccess()
                 ? Outcome.DENIED

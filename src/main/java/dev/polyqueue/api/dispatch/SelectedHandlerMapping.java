@@ -9,7 +9,9 @@ import org.springframework.web.HttpRequestHandler;
 import org.springframework.web.servlet.HandlerExecutionChain;
 import org.springframework.web.servlet.HandlerMapping;
 
-/** Gives the dispatcher the method that was chosen before Spring Security. No other mapping ever sees a call of an API. */
+/**
+ * Gives the dispatcher the method that was chosen before Spring Security. No other mapping ever sees a call of an API.
+ */
 @Component
 final class SelectedHandlerMapping implements HandlerMapping, PriorityOrdered {
 

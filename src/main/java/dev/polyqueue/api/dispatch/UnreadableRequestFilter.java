@@ -13,12 +13,18 @@ import org.springframework.http.MediaType;
 import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.RequestPath;
 
-/** Refuses requests that Tomcat or Spring cannot read, which would otherwise count and be logged as failures of the server. */
+/**
+ * Refuses requests that Tomcat or Spring cannot read, which would otherwise count and be logged as failures of the
+ * server.
+ */
 final class UnreadableRequestFilter extends HttpFilter {
 
     private static final long serialVersionUID = 1;
 
-    /** Spring Boot fails if a component of the health does not exist but is asked for its parts. No component has any. */
+    /**
+     * Spring Boot throws if a request names a subcomponent of an unknown health component. None of ours has
+     * subcomponents.
+     */
     private static final Pattern PART_OF_HEALTH = Pattern.compile("/actuator/health/[^/]+/.+");
 
     @Override

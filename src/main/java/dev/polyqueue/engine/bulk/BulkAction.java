@@ -1,10 +1,10 @@
 package dev.polyqueue.engine.bulk;
 
-/** What can be done with selected messages. */
+/** An operation on selected messages. */
 public enum BulkAction {
     DELETE,
     /** Make hidden messages visible. */
     RELEASE,
-    /** Return dead letters to where they came from, as new messages. */
+    /** Return dead letters to their source queues, as new messages. */
     REDRIVE
 }

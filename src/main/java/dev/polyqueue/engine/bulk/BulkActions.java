@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Deletes, releases or redrives selected messages, in a transaction of the caller. */
+/** Deletes, releases or redrives selected messages, in the caller's transaction. */
 @Component
 class BulkActions {
 
@@ -48,7 +48,8 @@ class BulkActions {
     }
 
     /**
-     * Changes the first of the messages, as far as they are still where they were.
+     * Applies the action to the messages that are unchanged since their selection. May stop early; the result says how
+     * many it has processed.
      *
      * @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated
      */
@@ -82,7 +83,7 @@ class BulkActions {
         return new BulkStep(done, List.of(), new BulkResult(done.size(), messages.size() - done.size(), 0));
     }
 
-    /** Returns messages from a dead-letter group to the group whose dead letters they are. */
+    /** Returns messages from a dead-letter group to the consumer group that they came from. */
     private BulkStep returnToConsumerGroup(Selection selection, List<MessagePosition> messages, long now) {
         Queue queue = selection.queue();
         Optional<ConsumerGroup> target =
@@ -100,7 +101,7 @@ class BulkActions {
         return new BulkStep(step.done(), moved, step.result());
     }
 
-    /** Begins with only some of the messages if they are large. */
+    /** Processes only the first messages if all of them would be too large for one step. */
     private BulkStep redrive(Queue queue, List<MessagePosition> messages, Destinations destinations, long now) {
         if (queue.isFifo()) {
             messageGroups.lock(messages.stream()

@@ -5,7 +5,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import java.util.List;
 
 /**
- * What was done with the first of some messages.
+ * The outcome of one step of a bulk action.
  *
  * @param done the messages that were deleted, released or redriven
  * @param moved those of them that are in another queue now

@@ -4,16 +4,16 @@ import dev.polyqueue.engine.queue.QueueKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something to be done with many messages in the background. First they are selected. Those that somebody else changes before their turn
- * comes are left alone.
+ * A bulk action that runs in the background. Its messages are selected first, and those that change before their turn
+ * are skipped.
  *
  * @param id unique
  * @param group the name of the consumer group whose messages they are
  * @param perSecond maximum number of messages per second, or null for no limit
  * @param createdAt epoch milliseconds of the service's clock
- * @param progressedAt when something has happened last, by the same clock
+ * @param progressedAt the time of the latest progress, by the same clock
  * @param selected the number of messages
- * @param result what became of them so far
+ * @param result the outcome so far
  */
 public record BulkTask(
         String id,

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.NullUnmarked;
 
-/** A stored {@link BulkTask}. Its times are those of the service. */
+/** A stored {@link BulkTask}. Its times come from the service's clock, not the account's. */
 @Entity
 @Table(name = "bulk_task")
 @NullUnmarked
@@ -62,7 +62,7 @@ class BulkTaskEntity implements Task {
         this.progressedAt = now;
     }
 
-    /** Counts more selected messages, and returns how many there were before. */
+    /** Adds to the number of selected messages, and returns the previous number. */
     long select(int messages, Instant now) {
         progressedAt = now;
         selected += messages;
@@ -74,7 +74,7 @@ class BulkTaskEntity implements Task {
         progressedAt = now;
     }
 
-    /** @param rate messages per second, or null for what the task was created with */
+    /** @param rate messages per second, or null to keep the task's rate */
     void start(Integer rate, Instant now) {
         perSecond = rate == null ? perSecond : rate;
         enter(Status.RUNNING, now);

@@ -26,12 +26,12 @@ interface BulkTaskRepository extends JpaRepository<BulkTaskEntity, String> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<BulkTaskEntity> findForUpdateByIdAndStatusIn(String id, Set<Status> states);
 
-    /** Empty also if another server is working on the task. */
+    /** Uses {@code SKIP LOCKED}, so the result is also empty while another server works on the task. */
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @QueryHints(@QueryHint(name = SpecHints.HINT_SPEC_LOCK_TIMEOUT, value = "" + Timeouts.SKIP_LOCKED_MILLI))
     Optional<BulkTaskEntity> findUnlessLockedByIdAndStatus(String id, Status status);
 
-    /** Fails the tasks whose selection has not gone on since the given time. */
+    /** Fails the tasks whose selection has made no progress since the given time. */
     @Modifying
     @Query("update BulkTaskEntity set status = FAILED where status = SELECTING and progressedAt < :before")
     void failInterrupted(Instant before);

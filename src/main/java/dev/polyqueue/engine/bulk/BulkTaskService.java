@@ -22,8 +22,8 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Deletes, releases and redrives messages that somebody has selected, at once or in the background. Leaves alone what was received,
- * released, deleted or moved since.
+ * Deletes, releases and redrives selected messages, at once or as a background task. Skips messages that were received,
+ * released, deleted or moved since their selection.
  */
 @Service
 public class BulkTaskService {
@@ -104,7 +104,7 @@ public class BulkTaskService {
         change(task.id(), Set.of(Status.SELECTING), entity -> entity.enter(Status.SELECTED, now()));
     }
 
-    /** Reports that no more messages can be selected. Nothing is done with the others. */
+    /** Fails a task whose selection cannot be completed. The selected messages stay unchanged. */
     @Transactional
     public void fail(BulkTask task) {
         change(task.id(), Set.of(Status.SELECTING), entity -> entity.enter(Status.FAILED, now()));
@@ -113,14 +113,14 @@ public class BulkTaskService {
     /**
      * Starts a task; false if its messages are not selected yet, or it was started or cancelled before.
      *
-     * @param perSecond maximum number of messages per second, or null for what the task was created with
+     * @param perSecond maximum number of messages per second, or null to keep the task's rate
      */
     @Transactional
     public boolean start(String id, @Nullable Integer perSecond) {
         return change(id, Set.of(Status.SELECTED), entity -> entity.start(perSecond, now()));
     }
 
-    /** Ends a task. What was done remains done. */
+    /** Stops a task. Completed steps are not undone. */
     @Transactional
     public void cancel(String id) {
         change(
@@ -149,7 +149,7 @@ public class BulkTaskService {
                 .toList();
     }
 
-    /** Forgets old tasks, and fails those whose selection was interrupted. Returns how many it has forgotten. */
+    /** Deletes old tasks, and fails those whose selection was interrupted. Returns the number of deleted tasks. */
     @Scheduled(fixedDelay = 30_000, initialDelay = 30_000)
     @Transactional
     public int clean() {

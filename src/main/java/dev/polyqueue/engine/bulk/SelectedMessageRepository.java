@@ -22,8 +22,9 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
- * Remembers the messages of tasks, and changes messages that are still where somebody has seen them, in a transaction of the caller. Others have been received, hidden or
- * deleted since, and are left alone. So are those of standard queues that somebody is receiving.
+ * Stores the positions of selected messages, and changes the messages that are still at those positions. A message that
+ * was received, hidden or deleted since has left its position, and is skipped. So is a standard message that a receive
+ * has locked.
  */
 @Repository
 class SelectedMessageRepository {
@@ -126,7 +127,11 @@ class SelectedMessageRepository {
         this.groups = groups;
     }
 
-    /** Adds messages to those of a task, of which there are so many before. */
+    /**
+     * Appends messages to a task's selection.
+     *
+     * @param before the number of messages selected earlier
+     */
     void add(String taskId, long before, List<MessagePosition> messages) {
         jdbc.sql(SELECT)
                 .param("taskId", taskId)
@@ -139,7 +144,11 @@ class SelectedMessageRepository {
                 .update();
     }
 
-    /** The next messages of a task, after so many that it has passed. */
+    /**
+     * Reads the next messages of a task's selection.
+     *
+     * @param passed the number of messages already processed
+     */
     List<MessagePosition> next(String taskId, long passed, int limit) {
         return jdbc.sql(NEXT)
                 .param("id", taskId)
@@ -150,7 +159,7 @@ class SelectedMessageRepository {
                 .list();
     }
 
-    /** Forgets which messages were selected for the tasks that have ended. */
+    /** Deletes the selections of the tasks that have ended. */
     void forgetEnded() {
         jdbc.sql(FORGET_MESSAGES).update();
     }
@@ -184,7 +193,10 @@ class SelectedMessageRepository {
         return released.stream().map(DeliveryKey::id).collect(Collectors.toSet());
     }
 
-    /** Moves visible dead letters back to the group that they come from, as new messages. Returns the ids of those that were there. */
+    /**
+     * Moves visible dead letters back to the group that they come from, as new messages. Returns the ids of those that
+     * were there.
+     */
     Set<Long> returnToConsumerGroup(
             Queue queue, int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
         return ids(standard(
@@ -195,7 +207,10 @@ class SelectedMessageRepository {
                 seen));
     }
 
-    /** For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the index for each. */
+    /**
+     * For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the
+     * index for each.
+     */
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
         return new QueuePartition<>(keys, queue.id(), false)
                 .sql(jdbc, statement)

@@ -3,5 +3,5 @@ package dev.polyqueue.engine.bulk;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 
-/** Where the messages are, and what to do with them. */
+/** The consumer group that holds the selected messages, and the action to apply. */
 record Selection(Queue queue, ConsumerGroup consumerGroup, BulkAction action) {}

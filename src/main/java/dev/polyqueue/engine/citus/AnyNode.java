@@ -3,8 +3,9 @@ package dev.polyqueue.engine.citus;
 import java.util.function.Supplier;
 
 /**
- * Marks the transactions that may go to any node of a Citus cluster. They can use only the distributed tables, and nothing that belongs
- * to one node, such as its clock or its notifications. All other transactions go to the coordinator.
+ * Marks the transactions that may go to any node of a Citus cluster. They can use only the distributed tables, and
+ * nothing that belongs to one node, such as its clock or its notifications. All other transactions go to the
+ * coordinator.
  */
 public final class AnyNode {
 

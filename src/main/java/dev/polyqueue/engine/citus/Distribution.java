@@ -11,7 +11,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * Knows whether the database is a Citus cluster, and splits the rows of a batch accordingly. Citus runs a statement as
- * PostgreSQL would only if it stays within one shard, so there each execution serves one queue. The text of the
+ * PostgreSQL would only if it stays within one
+ * shard, so there each execution serves one queue. The text of the
  * statement is the same.
  */
 public final class Distribution {
@@ -52,7 +53,8 @@ public final class Distribution {
     }
 
     /**
-     * Splits the rows of a batch into one partition on plain PostgreSQL, and into one for each queue on Citus, ordered
+     * Splits the rows of a batch into one partition on plain PostgreSQL, and
+     * into one for each queue on Citus, ordered
      * by queue ID. Rows keep their order. Without rows, there is no partition.
      *
      * @param queueId gives the distribution column, which for publications and pushes is the topic ID

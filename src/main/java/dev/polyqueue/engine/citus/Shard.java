@@ -25,7 +25,8 @@ public record Shard<R>(List<R> rows, List<Long> queueIds) {
 
     /**
      * Converts a partition, for a table whose indexes begin with the distribution column. The shard's condition keeps
-     * the planner from reading such a table by that column alone.
+     * the planner from reading such a table by that column
+     * alone.
      */
     public static <R> Shard<R> of(QueuePartition<R> part) {
         return part.anyQueue() ? whole(part.rows()) : of(part.queueId(), part.rows());

@@ -80,7 +80,8 @@ public class Shards {
     }
 
     /**
-     * Splits rows by shard, for statements in the caller's transaction. The rows of a queue keep their order. No rows give no shard.
+     * Splits rows by shard, for statements in the caller's transaction. The rows of a queue keep their order. No rows
+     * give no shard.
      *
      * @param queueId the value of the distribution column
      */
@@ -89,8 +90,8 @@ public class Shards {
     }
 
     /**
-     * Runs short statements for each shard, in one transaction for each node, and blocks until all have ended. Leaves out the workers of
-     * Citus that are unavailable.
+     * Runs short statements for each shard, in one transaction for each node, and blocks until all have ended. Leaves
+     * out the workers of Citus that are unavailable.
      *
      * @throws StoreUnavailableException if plain PostgreSQL or the coordinator is unavailable
      */

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One step of a move task: removes messages from its queue and adds them to others as new messages, in one transaction.
- * A task goes through the queue in the order of the key and remembers how far it has come. So it reads messages without
- * a destination only once, however many there are.
+ * A task scans the queue in primary key order and stores its cursor, so it reads messages without a destination only
+ * once, however many there are.
  */
 final class MessageMover {
 
@@ -36,7 +36,7 @@ final class MessageMover {
     private final Destinations destinations;
     private final long now;
     private final MessageTransfer transfer;
-    /** Why messages stay in the queue; null if none do so far. */
+    /** The reason why messages were left in the queue; null if none were so far. */
     private @Nullable Failure failure;
 
     /** @param task locked */

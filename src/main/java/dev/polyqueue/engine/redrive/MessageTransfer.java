@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** Removes messages from a queue and adds them to others as new messages, in a transaction of the caller. */
+/** Removes messages from a queue and adds them to others as new messages, in the caller's transaction. */
 @Component
 public class MessageTransfer {
 
@@ -64,7 +64,7 @@ public class MessageTransfer {
         this.disk = disk;
     }
 
-    /** The most bytes of messages to {@link #move} at once, unless a single one is larger. */
+    /** The maximum total size of the messages for one {@link #move}, unless a single one is larger. */
     public long maxStepBytes() {
         return Math.min(MAX_STEP_BYTES, memory.maxForBackground());
     }
@@ -80,8 +80,8 @@ public class MessageTransfer {
     }
 
     /**
-     * Moves messages that all have a destination. The message groups of a FIFO queue must be locked. Leaves out messages of a standard
-     * queue that others are receiving.
+     * Moves messages that all have a destination. The message groups of a FIFO queue must be locked. Leaves out
+     * messages of a standard queue that others are receiving.
      *
      * @throws QueueChangedException if one of the queues is outdated
      * @throws OverloadedException if the memory budget has no room for the messages now

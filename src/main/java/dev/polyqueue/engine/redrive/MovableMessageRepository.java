@@ -53,8 +53,8 @@ class MovableMessageRepository {
             """);
 
     /**
-     * Keeps a queue from being purged or deleted until the end of the transaction, because messages moved there in the meantime would be
-     * lost.
+     * Keeps a queue from being purged or deleted until the end of the transaction, because messages moved there in the
+     * meantime would be lost.
      */
     private static final String LOCK_QUEUE = """
             SELECT 1 FROM active_consumer_group

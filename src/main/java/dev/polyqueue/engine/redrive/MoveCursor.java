@@ -4,7 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * A position in the key of a queue's messages.
+ * A position in the primary key order of a queue's messages.
  *
  * @param messageGroup empty in a standard queue
  * @param visibleAt not part of the key of a FIFO queue

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step of a task has done.
+ * The outcome of one step of a move task.
  *
  * @param last whether no message is left that could be moved
  * @param failure why this step or an earlier one has left messages in the queue; null if none were left

@@ -38,7 +38,7 @@ public record MoveTask(
         FAILED
     }
 
-    /** Why messages cannot be moved. */
+    /** A reason why messages cannot be moved. */
     public enum Failure {
         /** The queue to move messages to no longer exists. */
         DESTINATION_MISSING,
@@ -46,7 +46,7 @@ public record MoveTask(
         ORIGIN_UNKNOWN,
         /** The queue to move messages out of no longer exists. */
         SOURCE_MISSING,
-        /** The messages are too large for the memory budget of the server that came to them. */
+        /** The messages are too large for the memory budget of the server that tried to move them. */
         TOO_LARGE
     }
 }

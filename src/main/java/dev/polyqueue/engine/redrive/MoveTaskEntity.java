@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.NullUnmarked;
 
-/** A stored {@link MoveTask}, which also remembers how far it has come in its queue. */
+/** A stored {@link MoveTask}, with its cursor in the source queue. */
 @Entity
 @Table(name = "move_task")
 @NullUnmarked

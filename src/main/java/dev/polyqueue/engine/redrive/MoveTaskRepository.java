@@ -19,7 +19,7 @@ interface MoveTaskRepository extends JpaRepository<MoveTaskEntity, String> {
     /** The states of tasks that have not ended. */
     Set<Status> ACTIVE = Set.of(Status.RUNNING, Status.CANCELLING);
 
-    /** Without a list as parameter, for which Hibernate would translate the query anew at each poll. */
+    /** Names the states literally, because Hibernate would translate a query with a list parameter at every poll. */
     @Query("select id from MoveTaskEntity where status in (RUNNING, CANCELLING) order by startedAt, id")
     List<String> findActiveIds();
 
@@ -30,7 +30,7 @@ interface MoveTaskRepository extends JpaRepository<MoveTaskEntity, String> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<MoveTaskEntity> findForUpdateById(String id);
 
-    /** Empty also if another server is working on the task. */
+    /** Uses {@code SKIP LOCKED}, so the result is also empty while another server works on the task. */
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @QueryHints(@QueryHint(name = SpecHints.HINT_SPEC_LOCK_TIMEOUT, value = "" + Timeouts.SKIP_LOCKED_MILLI))
     Optional<MoveTaskEntity> findUnlessLockedByIdAndStatusIn(String id, Set<Status> states);

@@ -28,7 +28,7 @@ public final class BoundStatement {
         return this;
     }
 
-    /** Sets what is done with each row of the result, when the statement has run. */
+    /** Sets the handler for the result rows. */
     public BoundStatement onRow(RowCallbackHandler handler) {
         this.handler = handler;
         return this;
@@ -48,7 +48,7 @@ public final class BoundStatement {
         }
     }
 
-    /** About how much is sent to run it. */
+    /** The approximate size of the statement and its parameters on the wire. */
     long bytes() {
         return sql.length() + bytes(parameters.values().toArray());
     }

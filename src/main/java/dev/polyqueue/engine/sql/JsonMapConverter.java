@@ -10,7 +10,10 @@ import org.hibernate.type.descriptor.java.Immutability;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stores a map of texts as a JSON object. {@code jsonb} cannot hold the null character, which the APIs allow, so that is escaped. */
+/**
+ * Stores a map of strings as a JSON object. {@code jsonb} cannot hold the null character, which the APIs allow, so that
+ * is escaped.
+ */
 @Converter
 @Mutability(Immutability.class) // otherwise Hibernate copies each map through JSON when it loads and when it flushes
 public class JsonMapConverter implements AttributeConverter<Map<String, String>, String> {

@@ -16,21 +16,21 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
 /**
- * Sends statements to the database without waiting for the result of each. They run in order, and each has its own snapshot, as if it
- * had been sent alone. {@code JdbcClient} cannot do this, because it reads only one result.
+ * Sends statements to the database without waiting for the result of each. They run in order, and each has its own
+ * snapshot, as if it had been sent alone. {@code JdbcClient} cannot do this, because it reads only one result.
  */
 @Component
 public class Pipeline {
 
     /**
-     * The driver reads no result until it has sent everything, and PostgreSQL reads no statement until it has sent the last result. So
-     * what follows the first statement must fit into the buffers of the sockets.
+     * The driver reads no result until it has sent everything, and PostgreSQL reads no statement until it has sent the
+     * last result. So all statements after the first must fit into the socket buffers.
      */
     private static final int MAX_FOLLOWING_BYTES = 32 << 10;
 
     /**
-     * The driver prepares each statement anew for each combination that it occurs in. Citus gets a statement for each queue of a batch,
-     * so there would be thousands in each session.
+     * The driver prepares each statement anew for each combination that it occurs in. Citus gets a statement for each
+     * queue of a batch, so there would be thousands in each session.
      */
     private static final int MAX_STATEMENTS = 4;
 
@@ -49,7 +49,7 @@ public class Pipeline {
         this.jdbc = jdbc;
     }
 
-    /** Runs the statements in one round trip, unless there are many, or others than the first are large. */
+    /** Runs the statements in one round trip, or in several if they are many or large. */
     @SafeVarargs
     public final void run(List<BoundStatement>... statements) {
         List<BoundStatement> roundTrip = new ArrayList<>();

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The queues that the messages of a queue are moved to. Looks up each queue once, because missing queues are not cached. */
+/**
+ * The queues that the messages of a queue are moved to. Looks up each queue once, because missing queues are not
+ * cached.
+ */
 public final class Destinations {
 
     private final QueueCache queues;
@@ -16,7 +19,10 @@ public final class Destinations {
     private final @Nullable String destination;
     private final Map<String, Optional<Queue>> known = new HashMap<>();
 
-    /** @param destination the name of the only queue to move them to; null to return each to where it was dead-lettered from */
+    /**
+     * @param destination the name of the only queue to move them to; null to return each to where it was dead-lettered
+     *     from
+     */
     Destinations(QueueCache queues, Queue source, @Nullable String destination) {
         this.queues = queues;
         this.source = source;

@@ -16,7 +16,7 @@ final class TaskRateLimiter {
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long SECOND = 1_000;
 
-    /** Since when a task has been running without a pause, and how many messages it had moved by then. */
+    /** An uninterrupted run of a task: its start, the message count at that time, and the time of its latest step. */
     private record Run(long since, long moved, long lastNanos) {}
 
     private final LongSupplier nanoTime;
@@ -28,9 +28,9 @@ final class TaskRateLimiter {
     }
 
     /**
-     * How many messages a task may move now.
+     * Returns the number of messages that a task may process now.
      *
-     * @param moved how many it has moved
+     * @param moved the number of messages that it has changed so far
      * @param perSecond the rate of the task, or null for no limit
      * @param now the time of the account, in epoch milliseconds
      */
@@ -48,7 +48,7 @@ final class TaskRateLimiter {
         return Math.max(0, (now - run.since) * perSecond / SECOND + first - (moved - run.moved));
     }
 
-    /** Forgets all other tasks. */
+    /** Forgets all tasks except the given ones. */
     synchronized void keep(Set<String> taskIds) {
         if (!runs.isEmpty()) {
             runs.keySet().retainAll(taskIds);

@@ -7,13 +7,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs that share a transaction. A method that takes a batch is not repeated by {@link TransactionRetry}, because the executor has
- * a better way.
+ * The jobs that share a transaction. {@link TransactionRetry} does not retry a method that takes a batch, because
+ * {@link BatchExecutor} retries the jobs key by key.
  *
  * @param lockTimeout how long to wait for a lock, see {@link LockTimeout}; null for the configured time
- * @param latecomers removes jobs that fulfil a condition from those that wait for the next batch, and returns them
+ * @param takeWaiting removes and returns the waiting jobs that match a condition
  */
-public record Batch<J>(List<J> jobs, @Nullable Duration lockTimeout, Function<Predicate<J>, List<J>> latecomers) {
+public record Batch<J>(List<J> jobs, @Nullable Duration lockTimeout, Function<Predicate<J>, List<J>> takeWaiting) {
 
     /** A batch that no other job can join. */
     Batch(List<J> jobs, @Nullable Duration lockTimeout) {
@@ -21,11 +21,11 @@ public record Batch<J>(List<J> jobs, @Nullable Duration lockTimeout, Function<Pr
     }
 
     /**
-     * Adds waiting jobs, at most as many as fit into a batch of their own. They overtake the other waiting jobs of their keys. A batch
-     * of keys that are set aside admits none.
+     * Adds waiting jobs, at most as many as fit into a batch of their own. They overtake the other waiting jobs of
+     * their keys. A batch that is being retried admits none.
      */
     public void admit(Predicate<J> condition) {
-        latecomers.apply(condition).forEach(jobs::add);
+        takeWaiting.apply(condition).forEach(jobs::add);
     }
 
     /** The jobs of one kind, in their order. */

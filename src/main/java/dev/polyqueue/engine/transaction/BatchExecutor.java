@@ -29,13 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Group commit: a worker takes the jobs that have queued up while its previous batch was running, runs them in one transaction, and
- * completes their futures after the commit. There is no timer, so a single job never waits.
+ * Group commit: a worker takes the jobs that have queued up while its previous batch was running, runs them in one
+ * transaction, and completes their futures after the commit. There is no timer, so a single job never waits.
  *
- * <p>One job must neither fail nor hold up the others. If a batch is rolled back, its keys are set aside: a further worker takes them
- * in turn and runs the jobs of each in a transaction of their own, until they get their locks or their time is up. If that fails for
- * another reason than a lock, it runs the jobs one by one. A batch whose commit has failed never runs again, because it may have taken
- * effect.
+ * <p>One job must neither fail nor hold up the others. If a batch is rolled back, its keys are set aside for a retry
+ * worker. That worker runs the jobs of each key in a separate transaction, until they get their locks or time out. If
+ * the failure was not a lock conflict, it runs the jobs one by one. A batch whose commit has failed never runs again,
+ * because it may have taken effect.
  *
  * @param <J> the jobs
  */
@@ -82,7 +82,10 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         workers().forEach(worker -> worker.thread.start());
     }
 
-    /** Queues a job. It fails with {@link OverloadedException} if too many wait, and with {@link StoreUnavailableException} if it waits too long. */
+    /**
+     * Queues a job. It fails with {@link OverloadedException} if too many wait, and with
+     * {@link StoreUnavailableException} if it waits too long.
+     */
     public void submit(J job) {
         job.submittedAt = System.nanoTime();
         EngineException refusal = locked(() -> enqueue(job));
@@ -106,7 +109,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         return null;
     }
 
-    /** One key for each writer, which no queue or topic has. */
+    /** Returns one key for each writer. No queue or topic has these keys. */
     public List<Long> probeKeys() {
         return LongStream.rangeClosed(-writers.size(), -1).boxed().toList();
     }
@@ -154,13 +157,13 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             thread.setDaemon(true);
         }
 
-        /** The queues of its waiting jobs. This and the following methods are called with the lock. */
+        /** The queues of its waiting jobs. This and the next three methods require the lock. */
         abstract Collection<Deque<J>> queues();
 
         /** Removes the next batch from the waiting jobs; null if there are none. */
         abstract @Nullable Batch<J> nextBatch();
 
-        /** @param again the jobs of the batch that must run again; empty if all are over */
+        /** @param again the jobs of the batch that must run again; empty if all are finished */
         abstract void finish(Batch<J> batch, List<J> again, boolean lockConflict);
 
         final int waitingJobs() {
@@ -215,10 +218,10 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         }
 
         private void run(Batch<J> batch) {
-            List<J> jobs = withoutHopeless(batch.jobs());
+            List<J> jobs = failExpiredOrUnreachable(batch.jobs());
             RuntimeException failure =
-                    jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout(), batch.latecomers()));
-            boolean again = failure != null && !closed && isWorthRepeating(jobs, failure);
+                    jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout(), batch.takeWaiting()));
+            boolean again = failure != null && !closed && shouldRetry(jobs, failure);
             if (again) {
                 jobs.forEach(Job::rolledBack);
             }
@@ -232,24 +235,24 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             if (failure == null) {
                 jobs.forEach(Job::complete);
             } else if (!queued) {
-                EngineException answer = answer(failure, jobs.size());
-                jobs.forEach(job -> job.fail(answer));
+                EngineException callerFailure = toEngineException(failure, jobs.size());
+                jobs.forEach(job -> job.fail(callerFailure));
             }
         }
 
-        final List<J> withoutHopeless(List<J> jobs) {
+        final List<J> failExpiredOrUnreachable(List<J> jobs) {
             long oldest = System.nanoTime() - timeouts.request().toNanos();
-            List<J> timely = new ArrayList<>(jobs.size());
+            List<J> runnable = new ArrayList<>(jobs.size());
             for (J job : jobs) {
                 if (job.submittedAt - oldest < 0) {
                     job.fail(StoreUnavailableException.timedOut());
                 } else if (!reachable.test(job.key())) {
                     job.fail(StoreUnavailableException.unreachable());
                 } else {
-                    timely.add(job);
+                    runnable.add(job);
                 }
             }
-            return timely;
+            return runnable;
         }
 
         private @Nullable RuntimeException attempt(Batch<J> batch) {
@@ -264,7 +267,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             return failure;
         }
 
-        private boolean isWorthRepeating(List<J> jobs, RuntimeException failure) {
+        private boolean shouldRetry(List<J> jobs, RuntimeException failure) {
             if (jobs.stream().allMatch(Job::hasResult)) {
                 return false; // it was the commit that failed
             }
@@ -274,7 +277,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             return TransactionRetry.isLockConflict(failure) || jobs.size() > 1 && !hitsEveryJob;
         }
 
-        private EngineException answer(RuntimeException failure, int jobs) {
+        private EngineException toEngineException(RuntimeException failure, int jobs) {
             if (failure instanceof EngineException known) {
                 return known;
             }
@@ -324,11 +327,11 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         @Override
         @Nullable
         Batch<J> nextBatch() {
-            return waiting.isEmpty() ? null : new Batch<>(take(waiting, job -> true), null, this::latecomers);
+            return waiting.isEmpty() ? null : new Batch<>(take(waiting, job -> true), null, this::takeWaiting);
         }
 
-        private List<J> latecomers(Predicate<J> condition) {
-            return withoutHopeless(locked(() -> take(waiting, condition)));
+        private List<J> takeWaiting(Predicate<J> condition) {
+            return failExpiredOrUnreachable(locked(() -> take(waiting, condition)));
         }
 
         @Override
@@ -367,7 +370,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             Deque<J> queue = setAside.values().iterator().next();
             // The keys share the lock timeout, so that each gets its turn soon, however many are locked.
             return new Batch<>(
-                    queue.element().suspect ? List.of(queue.remove()) : take(queue, job -> true),
+                    queue.element().mustRunAlone ? List.of(queue.remove()) : take(queue, job -> true),
                     timeouts.lock().dividedBy(setAside.size()));
         }
 
@@ -376,10 +379,10 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             long key = batch.jobs().get(0).key();
             Deque<J> queue = Objects.requireNonNull(setAside.remove(key));
             for (int i = again.size() - 1; i >= 0; i--) {
-                again.get(i).suspect |= !lockConflict;
+                again.get(i).mustRunAlone |= !lockConflict;
                 queue.addFirst(again.get(i));
             }
-            if (!queue.isEmpty() && (!again.isEmpty() || queue.element().suspect || closed)) {
+            if (!queue.isEmpty() && (!again.isEmpty() || queue.element().mustRunAlone || closed)) {
                 setAside.put(key, queue);
             } else {
                 writerOf(key).waiting.addAll(queue);

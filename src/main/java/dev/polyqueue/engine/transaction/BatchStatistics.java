@@ -23,7 +23,7 @@ final class BatchStatistics implements MeterBinder {
     private final LongAdder refusals = new LongAdder();
     private final LongAdder nanos = new LongAdder();
 
-    /** @param stalledNanos the age of the oldest job that is not over */
+    /** @param stalledNanos the age of the oldest unfinished job */
     BatchStatistics(String executor, IntSupplier waiting, LongSupplier stalledNanos) {
         this.executor = executor;
         this.waiting = waiting;

@@ -3,7 +3,10 @@ package dev.polyqueue.engine.transaction;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/** Lets all servers notice changes of queues and topics. In SQL, because it updates any row that is not locked. */
+/**
+ * Lets all servers notice changes of queues and topics. Uses SQL instead of JPA, because a change may update any
+ * unlocked row.
+ */
 @Repository
 public class ChangeCounter {
 

@@ -8,14 +8,15 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Runs actions after the commit of their transactions, in the order in which these began to commit. A transaction that has seen the
- * changes of another one begins to commit later, so events that are reported this way are in causal order, whichever threads ran the
- * transactions. The price: a commit that the database does not answer delays the later ones, until its connection is aborted.
+ * Runs actions after the commit of their transactions, in the order in which these began to commit. A transaction that
+ * has seen the changes of another one begins to commit later, so events that are reported this way are in causal order,
+ * whichever threads ran the transactions. The price: a commit that the database does not answer delays the later ones,
+ * until its connection is aborted.
  */
 @Component
 public class CommitOrder {
 
-    /** Completes when all actions that have got their turn so far are over. */
+    /** Completes when the actions of all transactions that have begun to commit are finished. */
     private final AtomicReference<CompletableFuture<?>> last =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
 

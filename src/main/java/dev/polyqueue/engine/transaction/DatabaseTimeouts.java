@@ -3,7 +3,7 @@ package dev.polyqueue.engine.transaction;
 import java.time.Duration;
 
 /**
- * How long the server and its database wait for each other.
+ * The timeouts between the server and its database.
  *
  * @param request how long a request waits for its turn, for locks or for a statement
  * @param idleTransaction how long the database keeps the locks of a server that has gone silent in a transaction

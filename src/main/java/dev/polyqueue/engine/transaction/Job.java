@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one caller wants from a {@link BatchExecutor}. A job may run several times, but only one of these transactions commits.
+ * One caller's unit of work in a {@link BatchExecutor}. A job may run several times, but only one of these transactions
+ * commits.
  *
  * @param <T> the result
  */
@@ -16,13 +17,16 @@ public abstract class Job<T> {
     private final CompletableFuture<T> future = new CompletableFuture<>();
     private @Nullable T result;
 
-    /** When it was submitted, on the scale of {@link System#nanoTime}. */
+    /** The time of submission, on the scale of {@link System#nanoTime}. */
     long submittedAt;
 
-    /** Whether it was part of a batch that failed, and must show in a transaction of its own whether it was the cause. */
-    boolean suspect;
+    /** Set after its batch has failed, so that the job that caused the failure fails alone. */
+    boolean mustRunAlone;
 
-    /** @param key the ID of its queue or topic. Of two jobs with the same key, the later one never runs in an earlier batch, except by {@link Batch#admit} */
+    /**
+     * @param key the ID of its queue or topic. Of two jobs with the same key, the later one never runs in an earlier
+     *     batch, except by {@link Batch#admit}
+     */
     protected Job(long key) {
         this.key = key;
     }
@@ -42,17 +46,19 @@ public abstract class Job<T> {
         return Objects.requireNonNull(result);
     }
 
-    /** About how many rows it changes. */
+    /** The approximate number of rows that the job changes. */
     protected int rows() {
         return 1;
     }
 
-    /** About how many bytes it writes. */
+    /** The approximate number of bytes that the job writes. */
     protected long bytes() {
         return 0;
     }
 
-    /** Called after each attempt: when it was rolled back, or when the future and what depends on it have completed. */
+    /**
+     * Called after each attempt: when it was rolled back, or when the future and its dependent stages have completed.
+     */
     protected void afterAttempt() {}
 
     final long key() {

@@ -5,7 +5,7 @@ import java.sql.SQLWarning;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Why the database fails although the statement is correct. Only this class interprets the error codes of outages. */
+/** A reason why the database fails a correct statement. Only this class interprets the error codes of outages. */
 public enum Outage {
     UNREACHABLE("The database cannot be reached", "Requests work again as soon as it responds"),
     WORKER_UNREACHABLE(
@@ -66,7 +66,7 @@ public enum Outage {
         return lost ? WORKER_UNREACHABLE : outage;
     }
 
-    /** Whether a failure is that of another Citus node than the one that the connection leads to. */
+    /** Whether the failure comes from a Citus node other than the connected one. */
     public static boolean isOnOtherNode(Throwable failure) {
         SQLException sql = sql(failure);
         return sql != null && (isRelayed(sql) || of(sql) == WORKER_UNREACHABLE);
@@ -118,7 +118,7 @@ public enum Outage {
                 && this != PREPARED_STATEMENTS_LOST;
     }
 
-    /** What has happened and what to do. */
+    /** Describes the outage and its remedy. */
     public String explanation() {
         return summary + ". " + advice + ".";
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
-/** Runs transactions in the background, each by itself, for callers that must not block. */
+/** Runs individual transactions on a bounded thread pool, for callers that must not block. */
 public final class TransactionExecutor implements AutoCloseable {
 
     private static final int MAX_WAITING = 10_000;
@@ -32,8 +32,9 @@ public final class TransactionExecutor implements AutoCloseable {
     }
 
     /**
-     * Runs statements in one transaction. The future completes after the commit. It fails with {@link OverloadedException} if too many
-     * transactions wait, and with {@link StoreUnavailableException} if this one does not begin within the request timeout.
+     * Runs statements in one transaction. The future completes after the commit. It fails with
+     * {@link OverloadedException} if too many transactions wait, and with {@link StoreUnavailableException} if this one
+     * does not begin within the request timeout.
      */
     public <T> CompletableFuture<T> submit(Supplier<T> statements) {
         CompletableFuture<T> result = new CompletableFuture<>();

@@ -17,8 +17,8 @@ import org.springframework.core.retry.RetryTemplate;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Runs a transaction again if it has lost a conflict over a lock, or another one has just taken the same name, which it then finds.
- * It does so until the request timeout is over. Between attempts it holds no
+ * Retries a transaction after a lock conflict, until the request timeout. Also retries after a unique violation, so
+ * that the next attempt finds the row that a concurrent transaction has inserted. Between attempts it holds no
  * connection, so callers that wait for a frozen server cannot drain the pool.
  *
  * <p>Throws {@link StoreUnavailableException} in place of the failures that an outage or a timeout causes.
@@ -59,7 +59,7 @@ public final class TransactionRetry implements MethodInterceptor {
         }
     }
 
-    /** Runs a transaction that is not the method of a bean. */
+    /** Retries a transaction that is not a {@code @Transactional} method. */
     <T> T call(Supplier<T> transaction) {
         try {
             return retry.invoke(transaction);

@@ -7,8 +7,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Transactions for services that need several in one method, or none on their fast path. They behave like those of {@code @Transactional}
- * methods: they join the current one, and otherwise are repeated as {@link TransactionRetry} says.
+ * Transactions for services that need several in one method, or none on their fast path. They behave like those of
+ * {@code @Transactional} methods: they join the current one, and otherwise are retried by {@link TransactionRetry}.
  */
 public final class Transactions {
 
@@ -28,7 +28,9 @@ public final class Transactions {
                 : retry.call(transaction);
     }
 
-    /** Runs an action when the current transaction has committed, or at once if there is none. For caches and listeners. */
+    /**
+     * Runs an action when the current transaction has committed, or at once if there is none. For caches and listeners.
+     */
     public static void afterCommit(Runnable action) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             action.run();

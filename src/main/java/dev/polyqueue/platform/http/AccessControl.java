@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.http;
 
-/** Tells the filters in front of Spring Security whether callers are authenticated behind them. */
+/** Tells whether the server authenticates its callers, for the packages below {@code security}. */
 public interface AccessControl {
 
     /** Whether callers need a key or a login. */

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The host names by which the server may be reached. Whoever owns a domain can let it lead to the server's address
- * after a browser has loaded a page from there, and the page could then use the server as if it came from it (DNS
- * rebinding). So only these are allowed: IP addresses, names that no stranger can own, and those in the settings.
+ * The host names by which the server may be reached. The list prevents DNS rebinding, in which an attacker points their
+ * own domain at the server so that their web page counts as same-origin. It allows IP addresses, names that no attacker
+ * can own, and the names in the settings.
  */
 final class AllowedHosts {
 

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request as it came over the wire, for detecting its API and checking its signature. Unlike the servlet request, any thread can
- * read it, even after the response.
+ * A request as it came over the wire, for detecting its API and checking its signature. Unlike the servlet request, any
+ * thread can read it, even after the response.
  */
 public final class ApiRequest implements Caller {
 
@@ -22,7 +22,7 @@ public final class ApiRequest implements Caller {
     public static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
     private final Exchange exchange;
-    private final WebPages pages;
+    private final CrossSiteGuard guard;
     private final boolean trustsProxy;
     private final String method;
     private final String contextPath;
@@ -42,10 +42,10 @@ public final class ApiRequest implements Caller {
     /** Names and values in turn. */
     private final List<String> headers = new ArrayList<>(32);
 
-    ApiRequest(Exchange exchange, WebPages pages, boolean trustsProxy) {
+    ApiRequest(Exchange exchange, CrossSiteGuard guard, boolean trustsProxy) {
         HttpServletRequest request = exchange.request();
         this.exchange = exchange;
-        this.pages = pages;
+        this.guard = guard;
         this.trustsProxy = trustsProxy;
         this.method = request.getMethod();
         this.contextPath = request.getContextPath();
@@ -168,7 +168,7 @@ public final class ApiRequest implements Caller {
      * @return a sentence for the caller, without a full stop; empty for programs and the server's own pages
      */
     public Optional<String> webPageRefusal() {
-        return pages.refusal(this);
+        return guard.refusal(this);
     }
 
     /**
@@ -176,12 +176,12 @@ public final class ApiRequest implements Caller {
      * read despite its {@link #webPageRefusal}, but must change nothing.
      */
     public boolean isOpenedByUser() {
-        return pages.isOpenedByUser(this);
+        return guard.isOpenedByUser(this);
     }
 
     /** Returns the reason for a refusal if the {@code Host} header names a host that is not allowed. */
     public Optional<String> hostRefusal() {
-        return pages.hasForeignHost(this) ? Optional.of(WebPages.HOST_NOT_ALLOWED) : Optional.empty();
+        return guard.hasForeignHost(this) ? Optional.of(CrossSiteGuard.HOST_NOT_ALLOWED) : Optional.empty();
     }
 
     /** Takes one of the slots for requests to the server's own endpoints; returns false if none is free. */
@@ -209,7 +209,7 @@ public final class ApiRequest implements Caller {
         return !interrupted && exchange.isConnected();
     }
 
-    /** Lets the engine end the wait of a receive as if the client had left. The client still gets the response. */
+    /** Ends a long poll as if the client had left. The client still gets the response. */
     public void interrupt() {
         interrupted = true;
     }

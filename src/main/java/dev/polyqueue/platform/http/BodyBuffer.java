@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a request while it arrives. Up to 64 KiB, memory is taken for what has arrived, because a Content-Length may be false. */
+/**
+ * Collects a request body as it arrives. Up to 64 KiB, the buffer grows with the data, because Content-Length may be
+ * false.
+ */
 final class BodyBuffer {
 
     /** Memory for a larger body comes from the budget. Smaller ones are bounded by {@link ConnectionLimits}. */
@@ -31,7 +34,8 @@ final class BodyBuffer {
     }
 
     /**
-     * Reads once. A body that is too long or throttled is dropped: many clients read no response while they are sending.
+     * Reads once. A body that is too long or throttled is dropped: many clients read no response while they are
+     * sending.
      *
      * @return false at the end of the stream
      */
@@ -46,7 +50,9 @@ final class BodyBuffer {
         return count >= 0;
     }
 
-    /** A large body gets room for all of it at once, so that requests do not each get a part and all fail. */
+    /**
+     * Reserves all memory for a large body at once. Otherwise concurrent requests could each get a part, and all fail.
+     */
     private void grow() {
         long capacity = Math.min(Math.max(FIRST_BYTES, 4L * bytes.length), ApiRequest.MAX_BODY_BYTES + 1);
         if (contentLength >= 0 && (capacity > contentLength || capacity > SMALL_BYTES)) {
@@ -78,7 +84,7 @@ final class BodyBuffer {
         return throttled || isTooLong();
     }
 
-    /** What has arrived; empty if the body was dropped. */
+    /** The bytes received so far; empty if the body was dropped. */
     byte[] bytes() {
         if (isDropped()) {
             bytes = EMPTY;

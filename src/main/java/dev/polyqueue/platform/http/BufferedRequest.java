@@ -21,7 +21,10 @@ import org.springframework.util.StringUtils;
 /** A request whose body has been read into memory. */
 public final class BufferedRequest extends HttpServletRequestWrapper {
 
-    /** Only the login sends a form. Larger bodies with that content type come from curl, which calls everything a form. */
+    /**
+     * Only the login sends a form. Larger bodies with that content type come from curl, which sends that type by
+     * default.
+     */
     private static final int MAX_FORM_BYTES = 8 * 1024;
 
     private final byte[] body;
@@ -34,7 +37,7 @@ public final class BufferedRequest extends HttpServletRequestWrapper {
         this.body = body;
     }
 
-    /** Lets everything that follows see the request as its API has read it. */
+    /** Replaces the path and the parameters with those that the request's API has decoded. */
     public void normalize(String normalizedPath, Map<String, String> decodedParameters) {
         path = normalizedPath;
         parameters = new LinkedHashMap<>();

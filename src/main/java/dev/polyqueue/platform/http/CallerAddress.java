@@ -29,7 +29,7 @@ public final class CallerAddress {
     }
 
     /**
-     * What proxies report about the original request. Components are null if not reported.
+     * The original request as proxies report it. Components are null if not reported.
      *
      * @param port used if the host includes no port
      */

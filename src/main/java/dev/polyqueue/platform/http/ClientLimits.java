@@ -4,7 +4,10 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import java.time.Duration;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** The limits that all exchanges share. Slow senders and slow readers count apart, so that the first cannot push out the second. */
+/**
+ * The limits that all exchanges share. Slow senders and slow readers are counted separately, so that neither can evict
+ * the other.
+ */
 record ClientLimits(MemoryBudget budget, RequestSlots slots, SlowClients senders, SlowClients readers) {
 
     /** @param timeout the time for the transfer of a whole body or response */
@@ -16,7 +19,7 @@ record ClientLimits(MemoryBudget budget, RequestSlots slots, SlowClients senders
                 new SlowClients(limits.slowClients(), timeout, budget));
     }
 
-    /** Tomcat's own timeouts end only silence, not a transfer that trickles. */
+    /** Tomcat's own timeouts catch only a silent client, not one that trickles data. */
     @Scheduled(fixedDelay = 250)
     void cutOverdue() {
         senders.cutOverdue();

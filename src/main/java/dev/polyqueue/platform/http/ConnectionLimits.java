@@ -4,14 +4,14 @@ import dev.polyqueue.platform.settings.PolyqueueSettings;
 import org.springframework.util.unit.DataSize;
 
 /**
- * How many requests the heap has room for. Tomcat's buffers take the same memory for every request in progress, whether it waits for
- * a message, for its body or for its client to read.
+ * The number of requests that fit into the heap. Tomcat's buffers take the same memory for every request in progress,
+ * whether it waits for a message, for its body or for its client to read.
  *
  * @param connections the default of {@code server.tomcat.max-connections}
  */
 record ConnectionLimits(int connections) {
 
-    /** What the server takes without requests, with room for the garbage collector. */
+    /** The heap that an idle server uses, with room for the garbage collector. */
     private static final long BASE_BYTES = DataSize.ofMegabytes(100).toBytes();
 
     /** Measured with a long poll, without the buffer for its headers. */
@@ -32,17 +32,20 @@ record ConnectionLimits(int connections) {
         return new ConnectionLimits((int) Math.max(MIN_CONNECTIONS, Math.min(free / each, MAX_CONNECTIONS)));
     }
 
-    /** Long polls. They leave connections for those who send what they wait for. */
+    /** The limit for long polls, which must leave connections for the senders. */
     int longPolls() {
         return connections * 3 / 4;
     }
 
-    /** Requests whose client has not sent the whole body, and as many again whose client does not read the response. */
+    /** The limit for clients that are slow to send. The same limit applies to those that are slow to read. */
     int slowClients() {
         return Math.max(1, connections / 6);
     }
 
-    /** Requests to the console and the test tools. More than {@link #slowClients}, so that those cannot take them all. */
+    /**
+     * The limit for requests to the console and the test tools. It exceeds {@link #slowClients}, so that slow clients
+     * cannot take all slots.
+     */
     int serverRequests() {
         return Math.max(2, connections / 4);
     }

@@ -8,7 +8,9 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The meters for the connections of clients. Tomcat is created before the registry. */
+/**
+ * The meters for client connections. They get their endpoint separately, because Tomcat is created before the registry.
+ */
 @Component
 final class ConnectionMetrics implements MeterBinder {
 

@@ -8,7 +8,10 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 import org.apache.coyote.ActionCode;
 
-/** Does with connections what the servlet API cannot. It relies on Tomcat's {@link ActionCode}s, which tests pin. */
+/**
+ * Closes connections in ways that the servlet API does not offer. It relies on Tomcat's {@link ActionCode}s, which
+ * tests pin.
+ */
 final class ConnectionValve extends ValveBase implements AccessLog {
 
     ConnectionValve() {
@@ -27,8 +30,9 @@ final class ConnectionValve extends ValveBase implements AccessLog {
     }
 
     /**
-     * Called at the end of every request, even of those that Tomcat answers before any valve, such as {@code OPTIONS *}. It does that
-     * with blocking calls, to read the rest of the body and for each pipelined response, so such a connection is closed.
+     * Called at the end of every request, even of those that Tomcat answers before any valve, such as
+     * {@code OPTIONS *}. It does that with blocking calls, to read the rest of the body and for each pipelined
+     * response, so such a connection is closed.
      */
     @Override
     public void log(Request request, Response response, long nanos) {

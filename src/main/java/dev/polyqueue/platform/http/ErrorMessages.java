@@ -3,7 +3,7 @@ package dev.polyqueue.platform.http;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 
-/** Error messages quote requests, which can have megabytes and come from anybody. */
+/** Limits the length of error messages, which may quote megabytes of an untrusted request. */
 public final class ErrorMessages {
 
     private static final int MAX_LENGTH = 8 * 1024;
@@ -17,7 +17,10 @@ public final class ErrorMessages {
                 .toArray());
     }
 
-    /** The message with at most 8,192 characters. The middle is left out, because the reason usually follows the quoted value. */
+    /**
+     * The message with at most 8,192 characters. The middle is left out, because the reason usually follows the quoted
+     * value.
+     */
     public static String abbreviate(String message) {
         return StringUtils.abbreviateMiddle(message, "...", MAX_LENGTH);
     }

@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
 
 /**
- * One request and its response on the servlet API's non-blocking streams, so that no client can hold a thread. {@link
- * NonBlockingIoFilter} drives it: read the body, run the filter chain, wait for the result, write.
+ * One request and its response on the servlet API's non-blocking streams, so that no client can hold a thread.
+ * {@link NonBlockingIoFilter} drives it: read the body, run the filter chain, wait for the result, write.
  *
- * <p>The lock guards only fields and the probe for a hang-up. Tomcat calls the listeners with its own locks held, so nothing that takes
- * those may be called with this one held.
+ * <p>The lock guards only fields and the probe for a hang-up. Tomcat calls the listeners with its own locks held, so
+ * code that holds this lock must not call anything that takes Tomcat's.
  */
 public final class Exchange implements AsyncListener {
 
@@ -40,7 +40,10 @@ public final class Exchange implements AsyncListener {
     /** Tomcat copies what the socket does not take at once, so a large response is written in pieces. */
     private static final int WRITE_BYTES = 32 * 1024;
 
-    /** How long to discard the rest of a refused body. If the server closed at once, the client might not get the response. */
+    /**
+     * How long to discard the rest of a refused body. If the server closed at once, the client might not get the
+     * response.
+     */
     private static final Duration MAX_DISCARD = Duration.ofSeconds(5);
 
     private final HttpServletRequest request;
@@ -104,14 +107,14 @@ public final class Exchange implements AsyncListener {
     /**
      * Reads as much of the body as has arrived.
      *
-     * @return false if more is due. The request is then dispatched again when the rest is there
+     * @return false if the body is incomplete. The request is then dispatched again when the rest has arrived
      */
     boolean readBody() throws IOException {
         if (body.isComplete() || body.isTooLong()) {
             return true;
         }
         ServletInputStream in = request.getInputStream();
-        if (request.getContentLengthLong() > 0) { // else what is available may be half the header of a chunk
+        if (request.getContentLengthLong() > 0) { // in a chunked body, available() may count half a chunk header
             while (!body.isComplete() && in.available() > 0) {
                 body.readFrom(in);
             }
@@ -140,9 +143,10 @@ public final class Exchange implements AsyncListener {
     }
 
     /**
-     * Responds with something other than what the filter chain has written, once a future is complete.
+     * Defers the response until a future is complete, and ignores the output of the filter chain.
      *
-     * @param response called on a thread of the container, also if the future has failed; never if the client is gone by then
+     * @param response called on a thread of the container, also if the future has failed; never if the client is gone
+     *     by then
      */
     public void respondWhen(CompletableFuture<?> done, Supplier<ApiResponse> response) {
         pending = done;
@@ -156,7 +160,7 @@ public final class Exchange implements AsyncListener {
         Objects.requireNonNull(buffered).sendError(status);
     }
 
-    /** Called after the filter chain. Sends the response, now or when it is there. */
+    /** Called after the filter chain. Sends the response as soon as it is ready. */
     void finish() throws IOException {
         if (request.isAsyncStarted()) {
             async = null; // Spring or a controller has taken over
@@ -197,7 +201,9 @@ public final class Exchange implements AsyncListener {
         }
     }
 
-    /** False once the client has closed the connection or its side of it, or has sent another request while it waits. */
+    /**
+     * False once the client has closed the connection or its side of it, or has sent another request while it waits.
+     */
     synchronized boolean isConnected() {
         if (watched != null && !hungUp) {
             try {
@@ -251,9 +257,10 @@ public final class Exchange implements AsyncListener {
     }
 
     /**
-     * Runs a task in a dispatch of its own, with a new context; never if the exchange is over. Nothing may be written outside a dispatch,
-     * not even in {@link AsyncContext#start}. Tomcat would reuse its objects meanwhile: a failure would hit another connection, and
-     * the thread could take the next request's event for its own, which would then never get its response.
+     * Runs a task in a dispatch of its own, with a new context; never if the exchange is over. Nothing may be written
+     * outside a dispatch, not even in {@link AsyncContext#start}. Tomcat would reuse its objects meanwhile: a failure
+     * would hit another connection, and the thread could take the next request's event for its own, which would then
+     * never get its response.
      */
     void resume(AsyncContext context, Consumer<AsyncContext> task) {
         resumption = task;

@@ -13,7 +13,7 @@ public final class FormDecoder {
     private final byte[] decoded;
     private final Supplier<? extends RuntimeException> malformed;
 
-    /** @param malformed creates what is thrown if the form is not properly encoded */
+    /** @param malformed creates the exception to throw if the form is not properly encoded */
     public FormDecoder(byte[] form, Supplier<? extends RuntimeException> malformed) {
         this.malformed = malformed;
         this.form = form;

@@ -39,9 +39,9 @@ class HttpConfiguration {
     @Bean
     FilterRegistrationBean<Filter> nonBlockingIoFilter(
             ClientLimits limits, PolyqueueSettings settings, AccessControl access, Environment environment) {
-        WebPages pages = new WebPages(allowedHosts(settings, environment), access.isSecured());
+        CrossSiteGuard guard = new CrossSiteGuard(allowedHosts(settings, environment), access.isSecured());
         return EarlyFilter.NON_BLOCKING_IO.register(
-                new NonBlockingIoFilter(limits, pages, settings.forwardedHeaders()));
+                new NonBlockingIoFilter(limits, guard, settings.forwardedHeaders()));
     }
 
     /** The names in the settings, and those in the public URLs of the APIs. */
@@ -56,7 +56,10 @@ class HttpConfiguration {
         return new AllowedHosts(names);
     }
 
-    /** No controller takes a form. Spring would read JSON as one if it comes from curl, which calls everything a form. */
+    /**
+     * No controller takes a form. Spring would read JSON as one if it comes from curl, which sends that content type by
+     * default.
+     */
     @Bean
     ServerHttpMessageConvertersCustomizer withoutForms() {
         return builder -> builder.configureMessageConvertersList(

@@ -1,6 +1,9 @@
 package dev.polyqueue.platform.http;
 
-/** A request to the server's own API that cannot be served as it is. Nothing was changed. The text says how to correct it. */
+/**
+ * A request to the server's own API that cannot be served as it is. Nothing was changed. The text says how to correct
+ * it.
+ */
 public final class InvalidRequestException extends RuntimeException {
 
     private final int status;
@@ -26,7 +29,7 @@ public final class InvalidRequestException extends RuntimeException {
         return new InvalidRequestException(409, "Conflict", text);
     }
 
-    /** An API refuses what is to be done with one of its queues. */
+    /** A cloud API has refused the operation, with its own status and code. */
     public static InvalidRequestException refused(int status, String code, String text) {
         return new InvalidRequestException(status, code, text);
     }

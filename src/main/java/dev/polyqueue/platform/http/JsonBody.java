@@ -10,7 +10,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads bodies that are JSON, or says why they are not. */
 public final class JsonBody {
 
-    /** Far more than any valid request has. As objects, the millions that fit into a body would take hundreds of megabytes. */
+    /**
+     * Far more than any valid request has. As objects, the millions that fit into a body would take hundreds of
+     * megabytes.
+     */
     private static final int MAX_TOKENS = 100_000;
 
     private static final JsonMapper JSON = new JsonMapper(factory());
@@ -26,7 +29,7 @@ public final class JsonBody {
                 .build();
     }
 
-    /** What is wrong with a text that is not JSON. Omits where an object began, because Jackson is not told where it reads from. */
+    /** Describes a JSON syntax error. Omits where an object began, because Jackson is not told where it reads from. */
     public static String syntaxError(JacksonException notJson) {
         return notJson.getOriginalMessage().replaceAll("(?s) \\(start marker at .*", "");
     }

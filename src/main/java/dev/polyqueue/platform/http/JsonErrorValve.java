@@ -6,7 +6,10 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ErrorReportValve;
 import org.jspecify.annotations.Nullable;
 
-/** Answers requests that Tomcat refuses itself, because they are not valid HTTP, with a line of JSON instead of an HTML page. */
+/**
+ * Answers requests that Tomcat refuses itself, because they are not valid HTTP, with a line of JSON instead of an HTML
+ * page.
+ */
 final class JsonErrorValve extends ErrorReportValve {
 
     @Override

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first filter. Everything behind it sees a request whose body is in memory, and writes its response into memory. So Spring can
- * use blocking streams, and still no thread ever waits for a client.
+ * The first filter. Everything behind it sees a request whose body is in memory, and writes its response into memory.
+ * So Spring can use blocking streams, and still no thread ever waits for a client.
  */
 final class NonBlockingIoFilter extends HttpFilter {
 
@@ -19,12 +19,12 @@ final class NonBlockingIoFilter extends HttpFilter {
     private static final Logger log = LoggerFactory.getLogger(NonBlockingIoFilter.class);
 
     private final transient ClientLimits limits;
-    private final transient WebPages pages;
+    private final transient CrossSiteGuard guard;
     private final boolean trustsProxy;
 
-    NonBlockingIoFilter(ClientLimits limits, WebPages pages, boolean trustsProxy) {
+    NonBlockingIoFilter(ClientLimits limits, CrossSiteGuard guard, boolean trustsProxy) {
         this.limits = limits;
-        this.pages = pages;
+        this.guard = guard;
         this.trustsProxy = trustsProxy;
     }
 
@@ -62,7 +62,7 @@ final class NonBlockingIoFilter extends HttpFilter {
                 new BufferedRequest(exchange.request(), exchange.body().bytes());
         try {
             BufferedResponse response = exchange.begin();
-            new ApiRequest(exchange, pages, trustsProxy).attachTo(request);
+            new ApiRequest(exchange, guard, trustsProxy).attachTo(request);
             chain.doFilter(request, response);
         } finally {
             request.endFirstDispatch();

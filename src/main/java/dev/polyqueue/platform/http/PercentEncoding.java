@@ -14,7 +14,7 @@ public final class PercentEncoding {
     /**
      * Decodes a part of a URL. A plus sign does not stand for a space.
      *
-     * @param malformed creates what is thrown if the text is not properly encoded UTF-8
+     * @param malformed creates the exception to throw if the text is not properly encoded UTF-8
      */
     public static String decode(String text, Supplier<? extends RuntimeException> malformed) {
         if (text.indexOf('%') < 0) {

@@ -18,7 +18,7 @@ final class RequestSlots {
         return take(longPolls, exchange);
     }
 
-    /** Takes a slot for a request that is for no API, which may wait or stream. */
+    /** Takes a slot for a request to the server's own endpoints, which may wait or stream. */
     boolean tryServerRequest(Exchange exchange) {
         return take(serverRequests, exchange);
     }

@@ -31,13 +31,14 @@ import org.slf4j.LoggerFactory;
  * <p>It listens on several ports, and on ::1 beside 127.0.0.1. A connector for each would have threads and a limit of
  * connections of its own, which together exceed what {@link ConnectionLimits} has room for.
  *
- * <p>It makes room at that limit, where Tomcat would accept nobody until a connection times out.
+ * <p>At that limit, it closes idle connections to make room. Tomcat would accept no client until a connection times
+ * out.
  */
 final class ServerEndpoint extends NioEndpoint {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
-    /** A client that was heard more recently is probably about to send a request. */
+    /** A client that was active more recently than this is probably about to send a request. */
     private static final long MIN_IDLE = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long RETRY_MILLIS = 20;
@@ -128,7 +129,9 @@ final class ServerEndpoint extends NioEndpoint {
         }
     }
 
-    /** Near the limit, each response closes its connection. Unlike an eviction, that cannot cross a request. */
+    /**
+     * Near the limit, each response closes its connection. Unlike an eviction, that cannot race with the next request.
+     */
     @Override
     public int getMaxKeepAliveRequests() {
         return isNearLimit() ? 1 : super.getMaxKeepAliveRequests();
@@ -176,8 +179,8 @@ final class ServerEndpoint extends NioEndpoint {
     }
 
     /**
-     * Whether the server waits for a request, or for the rest of its headers. A request in progress is asynchronous, and
-     * one that waits for a thread has no interest in reading.
+     * Whether the server waits for a request, or for the rest of its headers. A request in progress is asynchronous,
+     * and one that waits for a thread has no interest in reading.
      */
     private static boolean awaitsRequest(NioSocketWrapper connection) {
         boolean inProgress = connection.getCurrentProcessor() instanceof Processor processor && processor.isAsync();

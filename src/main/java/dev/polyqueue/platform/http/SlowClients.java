@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The exchanges that wait for their client, to send a body or to read a response. Each has a deadline. If there are too many, the
- * oldest is cut: refusing new ones would let slow clients lock out everybody else.
+ * The exchanges that wait for their client, to send a body or to read a response. Each has a deadline. If there are too
+ * many, the oldest is disconnected: refusing new ones would let slow clients lock out everybody else.
  */
 final class SlowClients {
 

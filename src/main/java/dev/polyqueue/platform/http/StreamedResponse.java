@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a long response part by part, as fast as the client reads it. Waiting for the client or for the next part holds no thread,
- * unlike with Spring's {@code SseEmitter} and {@code StreamingResponseBody}.
+ * Sends a long response part by part, as fast as the client reads it. Waiting for the client or for the next part holds
+ * no thread, unlike with Spring's {@code SseEmitter} and {@code StreamingResponseBody}.
  */
 public final class StreamedResponse implements WriteListener {
 

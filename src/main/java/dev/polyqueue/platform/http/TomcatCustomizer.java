@@ -14,7 +14,7 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.core.Ordered;
 import org.springframework.stereotype.Component;
 
-/** What Tomcat needs beyond the {@code server.*} properties in {@code application.properties}. */
+/** Configures Tomcat beyond the {@code server.*} properties in {@code application.properties}. */
 @Component
 final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
 
@@ -60,8 +60,8 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
         connector.setProperty("socket.appReadBufSize", SOCKET_BUFFER_BYTES);
         connector.setProperty("socket.appWriteBufSize", SOCKET_BUFFER_BYTES);
         // The engine's waits and SlowClients have their own deadlines. With 0, which also means none, Tomcat times out
-        // requests
-        // whose context has ended. If its timer is late, that hits the next request, which never gets a response.
+        // requests whose context has ended. If its timer is late, that hits the next request, which never gets a
+        // response.
         connector.setAsyncTimeout(Long.MAX_VALUE);
         // Receipt handles in paths contain anything. The APIs decode the raw path themselves.
         connector.setEncodedSolidusHandling(EncodedSolidusHandling.PASS_THROUGH.getValue());

@@ -108,13 +108,13 @@ class AllowedHostsIT {
 
     @Test
     void withKeysOnlyProgramsMayUseAForeignName() {
-        WebPages secured = new WebPages(hosts, true);
+        CrossSiteGuard secured = new CrossSiteGuard(hosts, true);
         TestExchange exchange = new TestExchange("GET", "/", 9324);
         exchange.header("Host", "elsewhere.example");
         assertThat(secured.refusal(exchange.request())).isEmpty();
 
         exchange.header("Accept-Language", "*");
-        assertThat(secured.refusal(exchange.request())).contains(WebPages.HOST_NOT_ALLOWED);
+        assertThat(secured.refusal(exchange.request())).contains(CrossSiteGuard.HOST_NOT_ALLOWED);
 
         exchange.header("Sec-Fetch-Mode", "cors");
         assertThat(secured.refusal(exchange.request())).as("Node's fetch").isEmpty();

@@ -6,9 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes requests that a browser sends for a web page other than the server's own. Without this check, any page
- * that a user visits could read and delete messages. It relies only on what such a page can neither set nor remove.
+ * that a user visits could read and delete messages. It relies only on headers that such a page can neither set nor
+ * remove.
  */
-final class WebPages {
+final class CrossSiteGuard {
 
     static final String HOST_NOT_ALLOWED =
             "This server does not answer to the host name in the request. To allow it, add it to POLYQUEUE_ALLOWED_HOSTS";
@@ -20,12 +21,14 @@ final class WebPages {
     private final boolean secured;
 
     /** @param secured whether callers need a key or a login, so that programs may use any host name */
-    WebPages(AllowedHosts hosts, boolean secured) {
+    CrossSiteGuard(AllowedHosts hosts, boolean secured) {
         this.hosts = hosts;
         this.secured = secured;
     }
 
-    /** Returns the reason for the caller; empty if the request comes from a program or from one of the server's pages. */
+    /**
+     * Returns the reason for the caller; empty if the request comes from a program or from one of the server's pages.
+     */
     Optional<String> refusal(ApiRequest request) {
         if (hasForeignHost(request)) {
             return Optional.of(HOST_NOT_ALLOWED);
@@ -33,7 +36,10 @@ final class WebPages {
         return mayBeFromOtherOrigin(request) ? Optional.of(OTHER_SITE) : Optional.empty();
     }
 
-    /** After DNS rebinding, a page can set nearly every header but this one, so without keys the rule is for everyone. */
+    /**
+     * Checks {@code Host}, nearly the only header that a page cannot set after DNS rebinding. So without keys, the
+     * check applies to all callers.
+     */
     boolean hasForeignHost(ApiRequest request) {
         return (!secured || mayBeFromBrowser(request)) && !hosts.allow(request.header("Host"));
     }
@@ -44,9 +50,9 @@ final class WebPages {
     }
 
     /**
-     * Browsers send {@code Origin} unless the request is a plain GET or HEAD, and {@code Sec-Fetch-Site} only over HTTPS
-     * and to localhost. Without either, a browser must show that the page is the server's: a page of another origin
-     * can remove {@code Referer}, but can neither forge it nor change {@code User-Agent}.
+     * Browsers send {@code Origin} unless the request is a plain GET or HEAD, and {@code Sec-Fetch-Site} only over
+     * HTTPS and to localhost. Without either, a browser must show that the page is the server's: a page of another
+     * origin can remove {@code Referer}, but can neither forge it nor change {@code User-Agent}.
      */
     private static boolean mayBeFromOtherOrigin(ApiRequest request) {
         String origin = request.header("Origin");
@@ -60,7 +66,9 @@ final class WebPages {
         return hasUserAgentOfBrowser(request) && !isOnServer(request.header("Referer"), request);
     }
 
-    /** Whether a URL has the host and port that the request is for: those of this server, or of a proxy in front of it. */
+    /**
+     * Whether a URL has the host and port that the request is for: those of this server, or of a proxy in front of it.
+     */
     private static boolean isOnServer(@Nullable String url, ApiRequest request) {
         String host = request.header("Host");
         if (url == null || host == null) {
@@ -71,7 +79,7 @@ final class WebPages {
         return page.startsWith("http" + root) || page.startsWith("https" + root);
     }
 
-    /** PowerShell begins its name as all browsers do. */
+    /** PowerShell's user agent also begins with {@code Mozilla/}. */
     private static boolean hasUserAgentOfBrowser(ApiRequest request) {
         String agent = request.header("User-Agent");
         return agent != null && agent.startsWith("Mozilla/") && !agent.contains("PowerShell/");
