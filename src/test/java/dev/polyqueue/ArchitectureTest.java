@@ -131,8 +131,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(assignableTo(JdbcClient.class).or(assignableTo(JdbcOperations.class)))
             .orShould()
-            .accessTargetWhere(
-                    method(BoundStatement.class, "<init>").or(method(EntityManager.class, "create.*Query")));
+            .accessTargetWhere(method(BoundStatement.class, "<init>").or(method(EntityManager.class, "create.*Query")));
 
     private static DescribedPredicate<JavaAccess<?>> method(Class<?> owner, String namePattern) {
         return DescribedPredicate.describe(

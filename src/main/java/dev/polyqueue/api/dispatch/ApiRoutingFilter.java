@@ -47,8 +47,7 @@ final class ApiRoutingFilter extends OncePerRequestFilter {
         } else if (request.isLongerThan(ApiRequest.MAX_BODY_BYTES)) {
             response.sendError(413);
         } else if (request.isThrottled()
-                || !HEALTH.matcher(request.pathWithinApplication()).matches()
-                        && !request.tryTakeServerSlot()) {
+                || !HEALTH.matcher(request.pathWithinApplication()).matches() && !request.tryTakeServerSlot()) {
             response.sendError(429);
         } else {
             return true;

@@ -2,7 +2,6 @@ package dev.polyqueue.api.dispatch;
 
 import org.jspecify.annotations.Nullable;
 
-
 /** Facts about a call that only the request journal, injected faults and traces need. Any thread may use them. */
 public final class CallNotes {
 

@@ -64,7 +64,8 @@ public class BulkTaskService {
             if (step.isPresent()) {
                 result = result.plus(step.get().result());
             } else if (++tries == MAX_TRIES) {
-                throw new StoreUnavailableException(new IllegalStateException("other servers keep changing the queues"));
+                throw new StoreUnavailableException(
+                        new IllegalStateException("other servers keep changing the queues"));
             }
         }
         return result;

@@ -39,7 +39,6 @@ public class Shards {
     /** How long an unavailable node is skipped, in terms of the time that it took to notice the outage. */
     private static final Pacing BACKOFF = Pacing.times(5).atMost(Duration.ofSeconds(10));
 
-
     /**
      * Finds the shard and the node of each queue ID, on Citus only. All distributed tables are co-located, so any one
      * of them gives the answer.

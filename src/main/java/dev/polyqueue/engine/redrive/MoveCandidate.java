@@ -13,6 +13,11 @@ public record MoveCandidate(
         MoveCursor key, long sentAt, @Nullable String source, long bytes, int bucket) {
 
     static MoveCandidate of(ResultSet row) throws SQLException {
-        return new MoveCandidate(MoveCursor.of(row), row.getLong("sent_at"), row.getString("source"), row.getLong("bytes"), row.getInt("bucket"));
+        return new MoveCandidate(
+                MoveCursor.of(row),
+                row.getLong("sent_at"),
+                row.getString("source"),
+                row.getLong("bytes"),
+                row.getInt("bucket"));
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-
 /** Collects the queues that a step uses and the receivers to wake, for {@link TaskRunner} to handle afterwards. */
 public final class StepContext {
 

@@ -2,7 +2,6 @@ package dev.polyqueue.engine.task;
 
 import org.jspecify.annotations.Nullable;
 
-
 /** A stored task, as far as {@link TaskRunner} needs to know it. */
 public interface Task {
 

@@ -3,7 +3,6 @@ package dev.polyqueue.engine.task;
 import java.util.List;
 import java.util.Optional;
 
-
 /**
  * One kind of task. {@link TaskRunner} finds all beans of this type, and calls each method in a transaction.
  *

@@ -109,7 +109,8 @@ class DueMessageRepository {
 
     DueMessageRepository(
             JdbcClient jdbc,
-            Shards shards, AccountConsumerGroupRepository consumerGroups,
+            Shards shards,
+            AccountConsumerGroupRepository consumerGroups,
             MessageGroupRepository messageGroups,
             CommitOrder commitOrder,
             MessageObserver observer) {

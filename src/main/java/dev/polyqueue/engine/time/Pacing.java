@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-
 /**
  * Limits the share of time that repeated work takes: after each run, wait a multiple of the time that the run took.
  * With a factor of 9, for example, the work takes a tenth of the time, however large the data or slow the database.

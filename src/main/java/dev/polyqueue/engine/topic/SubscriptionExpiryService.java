@@ -17,7 +17,8 @@ class SubscriptionExpiryService {
     private final Transactions transactions;
     private final Clocks clocks;
 
-    SubscriptionExpiryService(TopicRepository repository, TopicService topics, Transactions transactions, Clocks clocks) {
+    SubscriptionExpiryService(
+            TopicRepository repository, TopicService topics, Transactions transactions, Clocks clocks) {
         this.repository = repository;
         this.topics = topics;
         this.transactions = transactions;

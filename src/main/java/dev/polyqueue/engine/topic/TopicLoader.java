@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.topic;
 
+import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import jakarta.persistence.EntityManager;
 import java.util.Optional;

@@ -55,7 +55,9 @@ public final class TransactionRetry implements MethodInterceptor {
                             ((ProxyMethodInvocation) call).invocableClone().proceed()))
                     .orElse(null);
         } catch (RetryException failed) {
-            throw isUnavailability(failed.getCause()) ? new StoreUnavailableException(failed.getCause()) : failed.getCause();
+            throw isUnavailability(failed.getCause())
+                    ? new StoreUnavailableException(failed.getCause())
+                    : failed.getCause();
         }
     }
 

@@ -34,8 +34,8 @@ final class ExternalDatabase implements DatabaseSource {
                 failUnlessTemporary(e);
                 Duration waited = Duration.ofNanos(System.nanoTime() - start);
                 if (waited.compareTo(timeout) >= 0) {
-                    throw new DatabaseSetupException("The database " + database.display() + " still cannot be reached after "
-                            + waited.toSeconds() + " s: " + reason(e));
+                    throw new DatabaseSetupException("The database " + database.display()
+                            + " still cannot be reached after " + waited.toSeconds() + " s: " + reason(e));
                 }
                 if (System.nanoTime() - nextLog >= 0) {
                     log.info(

@@ -12,4 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param nanos the time from the request to the response, including the wait of a long poll
  */
 public record ObservedRequest(
-        ApiRequest request, String api, String action, @Nullable String destination, int status, long nanos) {}
+        ApiRequest request,
+        String api,
+        String action,
+        @Nullable String destination,
+        int status,
+        long nanos) {}

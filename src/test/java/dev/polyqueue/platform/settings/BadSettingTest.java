@@ -29,6 +29,7 @@ class BadSettingTest {
     private static String describe(String name, String value) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new MapPropertySource("test", Map.of(name, value)));
-        return InvalidSettingException.describe(catchThrowableOfType(BindException.class, () -> PolyqueueSettings.of(environment)));
+        return InvalidSettingException.describe(
+                catchThrowableOfType(BindException.class, () -> PolyqueueSettings.of(environment)));
     }
 }

@@ -102,7 +102,8 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
         return call.notes().faultId() == null && ofMessages == null
                 ? List.of()
                 : faults.stream()
-                        .filter(fault -> fault.equals(ofMessages) || fault.id().equals(call.notes().faultId()))
+                        .filter(fault -> fault.equals(ofMessages)
+                                || fault.id().equals(call.notes().faultId()))
                         .toList();
     }
 
@@ -207,7 +208,9 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
 
     private static <R> CompletableFuture<? extends R> withFailedEntries(
             Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
-        call.notes().entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.api()));
+        call.notes()
+                .entries()
+                .failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.api()));
         return action.get().whenComplete((result, failure) -> {
             if (call.notes().entries().count() == null) { // the whole batch failed for another reason
                 undoHit(fault, call);

@@ -74,7 +74,7 @@ final class MnsCall extends AlibabaCall {
         }
         String destination = topicName() != null ? topicName() : queueName();
         if (destination != null) {
-            recordDestination(destination);
+            notes().recordDestination(destination);
         }
         String version = request().header(VERSION_HEADER);
         if (version != null && !version.equals(VERSION)) {

@@ -95,11 +95,7 @@ class MnsControllerAdvice {
         return refused(MnsErrors.throttled(), call);
     }
 
-    @ExceptionHandler({
-        StoreUnavailableException.class,
-        QueueChangedException.class,
-        CancellationException.class
-    })
+    @ExceptionHandler({StoreUnavailableException.class, QueueChangedException.class, CancellationException.class})
     ResponseEntity<ErrorResponse> unavailable(AlibabaCall call) {
         return refused(MnsErrors.unavailable(), call);
     }

@@ -81,7 +81,8 @@ public final class SigningKeys {
         try {
             return Files.readString(Path.of(path));
         } catch (IOException | InvalidPathException notReadable) {
-            throw new InvalidSettingException(name + " is neither a key in PEM format nor a readable file: " + path, notReadable);
+            throw new InvalidSettingException(
+                    name + " is neither a key in PEM format nor a readable file: " + path, notReadable);
         }
     }
 
@@ -95,8 +96,8 @@ public final class SigningKeys {
     public static PublicKey parse(String name, String pem) {
         Matcher block = BLOCK.matcher(pem.replace("\\n", "\n"));
         if (!block.find()) {
-            throw new InvalidSettingException(name + " does not contain a complete PEM block, -----BEGIN " + EXPECTED_TYPE
-                    + "----- to -----END " + EXPECTED_TYPE + "-----");
+            throw new InvalidSettingException(name + " does not contain a complete PEM block, -----BEGIN "
+                    + EXPECTED_TYPE + "----- to -----END " + EXPECTED_TYPE + "-----");
         }
         String type = block.group(1);
         if (type.equals(PKCS_1)) {

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.oci.web;
 
 import dev.polyqueue.api.dispatch.ApiCall;
+import dev.polyqueue.api.dispatch.CallEntries;
 import dev.polyqueue.api.oci.OciCaller;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
@@ -86,7 +87,7 @@ final class OciCall extends ApiCall implements OciCaller {
     protected void routed() {
         String queueId = pathVariables().get("queueId");
         if (queueId != null) {
-            recordDestination(queueId);
+            notes().recordDestination(queueId);
         }
     }
 
@@ -117,6 +118,11 @@ final class OciCall extends ApiCall implements OciCaller {
     }
 
     /** Keys have no accounts, so the tenancy selects one only on a server without keys. */
+    @Override
+    public CallEntries entries() {
+        return notes().entries();
+    }
+
     @Override
     public String account() {
         return principal() == null ? Tenancies.accountOf(tenancy()) : Tenancies.DEFAULT_ACCOUNT;

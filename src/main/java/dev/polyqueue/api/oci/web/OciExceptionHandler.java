@@ -64,11 +64,7 @@ class OciExceptionHandler {
         return refused(OciErrors.tooManyRequests("Too many requests; try again later"));
     }
 
-    @ExceptionHandler({
-        StoreUnavailableException.class,
-        QueueChangedException.class,
-        CancellationException.class
-    })
+    @ExceptionHandler({StoreUnavailableException.class, QueueChangedException.class, CancellationException.class})
     ResponseEntity<OciError> unavailable() {
         return refused(OciErrors.unavailable());
     }

@@ -159,7 +159,7 @@ final class SnsCall extends AwsCall {
     protected void routed() {
         String name = topicName();
         if (name != null) {
-            recordDestination(name);
+            notes().recordDestination(name);
         }
     }
 

@@ -118,7 +118,7 @@ final class ManagementCall extends AlibabaCall {
         }
         String destination = topicName() != null ? topicName() : queueName();
         if (destination != null) {
-            recordDestination(destination);
+            notes().recordDestination(destination);
         }
     }
 
