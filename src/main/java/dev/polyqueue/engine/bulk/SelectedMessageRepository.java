@@ -4,8 +4,8 @@ import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -29,84 +29,61 @@ import org.springframework.stereotype.Repository;
 @Repository
 class SelectedMessageRepository {
 
-    private static final String DELETE = CitusSql.expand("""
-            DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT delivery.ctid
-              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                   AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
-              JOIN delivery ON delivery.queue_id = seen.queue_id
-                AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
-                AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-              WHERE ${inPartition(delivery.queue_id)}
-              FOR UPDATE OF delivery SKIP LOCKED))
+    private static final String DELETE = MessageSql.expand("""
+            DELETE FROM delivery WHERE ${lockedAtPositions}
             RETURNING id
             """);
 
-    private static final String RELEASE = CitusSql.expand("""
+    private static final String RELEASE = MessageSql.expand("""
             UPDATE delivery SET visible_at = CASE WHEN :toOriginalPosition::boolean THEN sent_at ELSE :now END
-            WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT delivery.ctid
-              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                   AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
-              JOIN delivery ON delivery.queue_id = seen.queue_id
-                AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
-                AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-              WHERE ${inPartition(delivery.queue_id)}
-              FOR UPDATE OF delivery SKIP LOCKED))
+            WHERE ${lockedAtPositions}
             RETURNING bucket, visible_at, id
             """);
 
-    // Locks the row of the group that they return to, because messages moved there during a purge would be lost.
-    private static final String RETURN_TO_GROUP = CitusSql.expand("""
+    // Locks the target consumer group, because messages that were moved there during a purge would be lost.
+    private static final String RETURN_TO_GROUP = MessageSql.expand("""
             WITH removed AS (
               DELETE FROM delivery
-              WHERE ${inPartition(queue_id)} AND visible_at <= :now AND EXISTS (
-                SELECT 1 FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE
-              ) AND ctid = ANY (ARRAY(
-                SELECT delivery.ctid
-                FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                     AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
-                JOIN delivery ON delivery.queue_id = seen.queue_id
-                  AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
-                  AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-                WHERE ${inPartition(delivery.queue_id)}
-                FOR UPDATE OF delivery SKIP LOCKED))
+              WHERE visible_at <= :now AND EXISTS (
+                SELECT 1 FROM active_consumer_group
+                WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE
+              ) AND ${lockedAtPositions}
               RETURNING delivery.*)
-            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes, body)
+            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes,
+                                  body)
             SELECT queue_id, :targetConsumerGroupId, bucket, :now, id, :now, channel, attributes, body FROM removed
             RETURNING id
             """);
 
-    private static final String FIFO_DELETE = CitusSql.expand("""
+    private static final String FIFO_DELETE = MessageSql.expand("""
             DELETE FROM fifo_delivery AS message
-            USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
+            USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                         :visibleAt::int8[])
                   AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
-            WHERE ${inPartition(message.queue_id)}
-              AND message.queue_id = seen.queue_id
-              AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
-              AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
+            WHERE ${fifoMessageIsAt(seen)} AND message.visible_at = seen.visible_at
             RETURNING message.id
             """);
 
-    private static final String FIFO_RELEASE = CitusSql.expand("""
+    private static final String FIFO_RELEASE = MessageSql.expand("""
             UPDATE fifo_delivery AS message SET visible_at = :now
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[], :visibleAt::int8[])
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
+                        :visibleAt::int8[])
                  AS seen(queue_id, consumer_group_id, message_group, sequence, visible_at)
-            WHERE ${inPartition(message.queue_id)}
-              AND message.queue_id = seen.queue_id
-              AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
-              AND message.sequence = seen.sequence AND message.visible_at = seen.visible_at
+            WHERE ${fifoMessageIsAt(seen)} AND message.visible_at = seen.visible_at
             RETURNING message.id
             """);
 
-    private static final String SELECT = """
+    private static final String APPEND = """
             INSERT INTO bulk_message (task_id, before, buckets, visible_at, ids, sequences, message_groups)
-            VALUES (:taskId, :before, :bucket::int4[], :visibleAt::int8[], :messageId::int8[], :sequence::int8[], :messageGroup::text[])
+            VALUES (:taskId, :before, :bucket::int4[], :visibleAt::int8[], :messageId::int8[], :sequence::int8[],
+                    :messageGroup::text[])
             """;
 
+    /** Each row of {@code bulk_message} holds a chunk of positions in arrays. One call reads from one chunk. */
     private static final String NEXT = """
             SELECT message.bucket, message.visible_at, message.id, message.sequence, message.message_group
-            FROM (SELECT * FROM bulk_message WHERE task_id = :id AND before <= :passed ORDER BY before DESC LIMIT 1) AS part,
+            FROM (SELECT * FROM bulk_message WHERE task_id = :id AND before <= :passed
+                  ORDER BY before DESC LIMIT 1) AS part,
                  unnest(part.buckets, part.visible_at, part.ids, part.sequences, part.message_groups)
                  WITH ORDINALITY AS message(bucket, visible_at, id, sequence, message_group, number)
             WHERE message.number > :passed - part.before ORDER BY message.number LIMIT :limit
@@ -133,7 +110,7 @@ class SelectedMessageRepository {
      * @param before the number of messages selected earlier
      */
     void add(String taskId, long before, List<MessagePosition> messages) {
-        jdbc.sql(SELECT)
+        jdbc.sql(APPEND)
                 .param("taskId", taskId)
                 .param("before", before)
                 .param("bucket", ints(messages, MessagePosition::bucket))
@@ -155,7 +132,7 @@ class SelectedMessageRepository {
                 .param("passed", passed)
                 .param("limit", limit)
                 .query((row, n) -> new MessagePosition(
-                        row.getInt(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getString(5)))
+                        row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id"), row.getLong("sequence"), row.getString("message_group")))
                 .list();
     }
 
@@ -184,9 +161,9 @@ class SelectedMessageRepository {
                 .query((row, n) -> new DeliveryKey(
                         queue.id(),
                         consumerGroupId,
-                        row.getInt(1),
-                        row.getLong(2),
-                        row.getLong(3),
+                        row.getInt("bucket"),
+                        row.getLong("visible_at"),
+                        row.getLong("id"),
                         DeliveryKey.ANY_COUNT))
                 .list();
         deliveries.recordMoved(released);
@@ -207,10 +184,7 @@ class SelectedMessageRepository {
                 seen));
     }
 
-    /**
-     * For a statement that joins the keys of so many messages. With the queue in each key, Citus's nodes probe the
-     * index for each.
-     */
+    /** Begins a statement that joins message keys. Each key includes the queue, so that Citus uses the index. */
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
         return new QueuePartition<>(keys, queue.id(), false)
                 .sql(jdbc, statement)
@@ -239,6 +213,6 @@ class SelectedMessageRepository {
     }
 
     private static Set<Long> ids(StatementSpec change) {
-        return new HashSet<>(change.query((row, n) -> row.getLong(1)).list());
+        return new HashSet<>(change.query((row, n) -> row.getLong("id")).list());
     }
 }

@@ -47,6 +47,19 @@ public final class MessageSql {
             AND message.sequence = %s.sequence""";
 
     /**
+     * <code>${lockedAtPositions}</code>: the delivery is at one of the positions in the array parameters, and this
+     * statement could lock it. {@code DELETE} and {@code UPDATE} have no {@code SKIP LOCKED}, so a subquery takes the
+     * locks and passes on the rows' physical addresses.
+     */
+    private static final String LOCKED_AT_POSITIONS = """
+            ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
+              SELECT delivery.ctid
+              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                   AS key(queue_id, consumer_group_id, bucket, visible_at, id)
+              JOIN delivery ON ${deliveryIsAt(key)}
+              FOR UPDATE OF delivery SKIP LOCKED))""";
+
+    /**
      * Lists the buckets from {@code span.low} to {@code span.high} that have a delivery. The argument is the condition
      * that selects the consumer group.
      *
@@ -94,6 +107,7 @@ public final class MessageSql {
             entry("emptySince", EMPTY_GROUP_MARKER + " + %s"),
             entry("bytesOf", BYTES_OF),
             entry("deliveryIsAt", DELIVERY_IS_AT),
+            entry("lockedAtPositions", LOCKED_AT_POSITIONS),
             entry("fifoMessageIsAt", FIFO_MESSAGE_IS_AT)));
 
     private MessageSql() {}

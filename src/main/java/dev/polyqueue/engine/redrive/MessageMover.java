@@ -80,7 +80,7 @@ final class MessageMover {
         return new MoveStep(moved, remaining.isEmpty() && page.last(), failure);
     }
 
-    /** Of a message group, only the messages before the first hidden one can be moved, as in a receive. */
+    /** As in a receive, a hidden message blocks the later messages of its group. */
     private Page page(MoveCursor after) {
         long visibleAt = latestVisibleAt();
         List<MoveCandidate> rows = repository.nextPage(source, after, visibleAt, PAGE);

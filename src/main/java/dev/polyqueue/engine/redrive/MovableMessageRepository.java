@@ -4,8 +4,8 @@ import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
-import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.QueuePartition;
+import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.queue.Queue;
@@ -21,10 +21,13 @@ import org.springframework.stereotype.Repository;
 @Repository
 class MovableMessageRepository {
 
-    // Messages that were received before, and those of each priority, are in separate buckets. As a receive also raises
-    // visible_at, it cannot put a message before the cursor, where the task would miss it.
-    private static final String NEXT = """
-            SELECT message.* FROM generate_series(-3, 16) AS part(bucket)
+    /**
+     * Reads the next page of a standard queue. The primary key orders messages only within a bucket, so this takes a
+     * page from each bucket of SQS and MNS and merges them. A receive moves a message to another bucket, but also
+     * raises {@code visible_at}, so it cannot put the message before the cursor.
+     */
+    private static final String NEXT = MessageSql.expand("""
+            SELECT message.* FROM generate_series(${groupedReceivedBucket}, ${maxPriority}) AS part(bucket)
             CROSS JOIN LATERAL (
               SELECT '' AS message_group, visible_at, id, sent_at, source,
                      coalesce(octet_length(attributes), 0) + coalesce(octet_length(body), 0) AS bytes, bucket
@@ -33,7 +36,7 @@ class MovableMessageRepository {
                 AND bucket = part.bucket AND (visible_at, id) > (:afterVisibleAt, :afterId) AND visible_at <= :visibleAt
               ORDER BY visible_at, id LIMIT :limit) AS message
             ORDER BY visible_at, id LIMIT :limit
-            """;
+            """);
 
     private static final String NEXT_FIFO = """
             SELECT message_group, visible_at, sequence AS id, sent_at, source,
@@ -43,7 +46,7 @@ class MovableMessageRepository {
             ORDER BY message_group, sequence LIMIT :limit
             """;
 
-    private static final String LOCK_MESSAGE_GROUPS = CitusSql.expand("""
+    private static final String LOCK_MESSAGE_GROUPS = MessageSql.expand("""
             ${holdShard}
             SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
             CROSS JOIN LATERAL (
@@ -58,54 +61,44 @@ class MovableMessageRepository {
      */
     private static final String LOCK_QUEUE = """
             SELECT 1 FROM active_consumer_group
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND queue_version = :queueVersion FOR KEY SHARE
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND queue_version = :queueVersion
+            FOR KEY SHARE
             """;
 
-    private static final String FIND_AT = CitusSql.expand("""
+    private static final String FIND_AT = MessageSql.expand("""
             SELECT '' AS message_group, delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
                    coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0) AS bytes,
                    delivery.bucket
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
                  AS seen(queue_id, consumer_group_id, bucket, visible_at, id)
-            JOIN delivery ON delivery.queue_id = seen.queue_id
-              AND delivery.consumer_group_id = seen.consumer_group_id AND delivery.bucket = seen.bucket
-              AND delivery.visible_at = seen.visible_at AND delivery.id = seen.id
-            WHERE ${inPartition(delivery.queue_id)}
+            JOIN delivery ON ${deliveryIsAt(seen)}
             """);
 
-    // Of a message group, only the messages before the first hidden one can be moved, as in a receive.
-    private static final String FIND_AT_FIFO = CitusSql.expand("""
+    // As in a receive, a hidden message blocks the later messages of its group.
+    private static final String FIND_AT_FIFO = MessageSql.expand("""
             SELECT message.message_group, message.visible_at, message.sequence AS id, message.sent_at, message.source,
                    coalesce(octet_length(message.attributes), 0) + octet_length(message.body) AS bytes, 0 AS bucket
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS seen(queue_id, consumer_group_id, message_group, sequence)
-            JOIN fifo_delivery AS message ON message.queue_id = seen.queue_id
-              AND message.consumer_group_id = seen.consumer_group_id AND message.message_group = seen.message_group
-              AND message.sequence = seen.sequence
-            WHERE ${inPartition(message.queue_id)} AND NOT EXISTS (
+            JOIN fifo_delivery AS message ON ${fifoMessageIsAt(seen)}
+            WHERE NOT EXISTS (
               SELECT 1 FROM fifo_delivery AS earlier
               WHERE ${inPartition(earlier.queue_id)}
                 AND earlier.consumer_group_id = seen.consumer_group_id AND earlier.message_group = seen.message_group
                 AND earlier.sequence <= seen.sequence AND earlier.visible_at > :now)
             """);
 
-    private static final String REMOVE = CitusSql.expand("""
-            DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
-              SELECT delivery.ctid
-              FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
-                   AS wanted(queue_id, consumer_group_id, bucket, visible_at, id)
-              JOIN delivery ON delivery.queue_id = wanted.queue_id
-                AND delivery.consumer_group_id = wanted.consumer_group_id AND delivery.bucket = wanted.bucket
-                AND delivery.visible_at = wanted.visible_at AND delivery.id = wanted.id
-              WHERE ${inPartition(delivery.queue_id)}
-              FOR UPDATE OF delivery SKIP LOCKED))
+    private static final String REMOVE = MessageSql.expand("""
+            DELETE FROM delivery WHERE ${lockedAtPositions}
             RETURNING bucket, visible_at, id, receive_count, first_received_at, sent_at, source,
                       channel, attributes, body, message_group_hash
             """);
 
     private static final String ORIGINS = """
-            SELECT source FROM delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
-            UNION SELECT source FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
+            SELECT source FROM delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
+            UNION SELECT source FROM fifo_delivery
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND source IS NOT NULL
             """;
 
     record Removed(DeliveryRow row, long messageGroupHash) {}
