@@ -165,7 +165,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule APIS_DO_NOT_KNOW_EACH_OTHER =
-            slices().matching("dev.polyqueue.api.([aws|oci|mns])..").should().notDependOnEachOther();
+            slices().matching("dev.polyqueue.api.(aws|oci|mns)..").should().notDependOnEachOther();
 
     @ArchTest
     static final ArchRule SHARED_AWS_CODE_DOES_NOT_DEPEND_ON_SQS_OR_SNS = noClasses()

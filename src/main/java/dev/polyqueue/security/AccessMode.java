@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
  * running server.
  */
 @Component
-public class AccessMode implements AccessControl {
+class AccessMode implements AccessControl {
 
     private final boolean secured;
 
