@@ -132,7 +132,11 @@ class SelectedMessageRepository {
                 .param("passed", passed)
                 .param("limit", limit)
                 .query((row, n) -> new MessagePosition(
-                        row.getInt("bucket"), row.getLong("visible_at"), row.getLong("id"), row.getLong("sequence"), row.getString("message_group")))
+                        row.getInt("bucket"),
+                        row.getLong("visible_at"),
+                        row.getLong("id"),
+                        row.getLong("sequence"),
+                        row.getString("message_group")))
                 .list();
     }
 

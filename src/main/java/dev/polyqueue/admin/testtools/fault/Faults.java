@@ -208,9 +208,7 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
 
     private static <R> CompletableFuture<? extends R> withFailedEntries(
             Fault fault, ApiCall call, Supplier<CompletableFuture<? extends R>> action) {
-        call.notes()
-                .entries()
-                .failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.api()));
+        call.notes().entries().failFirst(Objects.requireNonNull(fault.request().entries()), fault.error(call.api()));
         return action.get().whenComplete((result, failure) -> {
             if (call.notes().entries().count() == null) { // the whole batch failed for another reason
                 undoHit(fault, call);

@@ -61,10 +61,9 @@ public final class CitusSetup {
         }
         List<Member> members = members(connection);
         if (!members.isEmpty() && !members.get(0).coordinator()) {
-            return Optional.of(
-                    "The Citus cluster of " + database + " does not know its coordinator. "
-                            + "Run SELECT citus_set_coordinator_host('host', port) on the coordinator, and point "
-                            + "POLYQUEUE_DATABASE_URL at it.");
+            return Optional.of("The Citus cluster of " + database + " does not know its coordinator. "
+                    + "Run SELECT citus_set_coordinator_host('host', port) on the coordinator, and point "
+                    + "POLYQUEUE_DATABASE_URL at it.");
         }
         if (!members.isEmpty() && !members.get(0).self()) {
             return Optional.of("The database " + database + " is a Citus worker. Point "
