@@ -9,7 +9,7 @@ const { button, code, datalist, h2, input, label, option, p, section, select, ta
 /** What can happen to a request: what the form says, what the list says, and the field that needs a value. */
 const EFFECTS = {
   error: { choice: 'fails with', text: failureText, value: 'any error' },
-  delay: { choice: 'takes longer by', text: ({ delay }) => `Takes ${delay} longer`, value: '2s' },
+  delay: { choice: 'takes longer by', text: fault => `Takes ${fault.delay} longer`, value: '2s' },
   before: { choice: 'gets no response', text: () => 'Gets no response and does nothing' },
   'after-commit': { choice: 'loses its response', text: () => 'Is done, but gets no response' },
   duplicate: { choice: 'gets messages twice', text: () => 'Gets messages that come again later' },

@@ -61,7 +61,7 @@ export class MessagePanel extends Component {
     if (!message) {
       return article({ class: 'message', tabindex: -1, 'aria-label': 'Message' }, close, missing && p({ class: 'empty' }, missing));
     }
-    const shown = missing ? { ...message, state: 'gone' } : message;
+    const shown = missing ? { ...message, state: /** @type {const} */ ('gone') } : message;
     const { state, visibleAt } = shown;
     const isHidden = state === 'inFlight' || state === 'delayed';
     const holder = state === 'inFlight' && message.history?.findLast(event => event.client)?.client;
