@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.xml.sax.InputSource;
@@ -30,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PagesIT {
 
     private static final Set<String> RUN = Set.of("sh", "bash", "python");
-    /** The languages that snippets may have. Diagrams and program output have none. */
+    /** The languages that snippets may have. Text diagrams and program output have none. */
     private static final Set<String> KNOWN = Set.of(
             "",
             "text",
@@ -45,6 +46,7 @@ class PagesIT {
             "xml",
             "hcl",
             "hocon",
+            "mermaid",
             "nginx",
             "properties",
             "toml");
@@ -65,13 +67,15 @@ class PagesIT {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.list(Path.of("docs"));
+        try (Stream<Path> docs = Files.walk(Path.of("docs"));
                 Stream<Path> clients = Files.list(Path.of("clients"))) {
             return Stream.of(
                             Stream.of("README.md", "CONTRIBUTING.md", "bench/README.md", "bench/profile.md")
                                     .map(Path::of),
                             clients.map(client -> client.resolve("README.md")).sorted(),
-                            docs.filter(page -> page.toString().endsWith(".md")).sorted())
+                            docs.filter(page -> page.toString().endsWith(".md"))
+                                    .filter(page -> !page.startsWith("docs/contract"))
+                                    .sorted())
                     .flatMap(pages -> pages)
                     .toList();
         }
@@ -163,6 +167,19 @@ class PagesIT {
                         () -> DocumentBuilderFactory.newDefaultInstance()
                                 .newDocumentBuilder()
                                 .parse(new InputSource(new StringReader("<all>" + xml.code() + "</all>")))));
+    }
+
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        Path index = Path.of("docs/README.md");
+        List<Path> listed = LINK.matcher(Files.readString(index))
+                .results()
+                .map(link -> index.resolveSibling(link.group(1)))
+                .toList();
+
+        assertThat(pages())
+                .filteredOn(page -> page.startsWith("docs") && !page.equals(index))
+                .allMatch(page -> listed.stream().anyMatch(page::startsWith));
     }
 
     @ParameterizedTest
