@@ -45,12 +45,18 @@ final class Preparation {
         this.cache = cache;
     }
 
-    /** @param untilExit whether the process must end with this one */
+    /**
+     * Starts the process with a low priority, where the system has {@code nice}.
+     *
+     * @param untilExit whether the process must end with this one
+     */
     static Process start(Path jar, UserCache cache, boolean untilExit) throws IOException {
-        List<String> command = new ArrayList<>();
-        if (Files.isExecutable(NICE)) {
-            command.add(NICE.toString());
-        }
+        return start(Files.isExecutable(NICE) ? List.of(NICE.toString()) : List.of(), jar, cache, untilExit);
+    }
+
+    /** @param prefix the words of the command before {@code java} */
+    static Process start(List<String> prefix, Path jar, UserCache cache, boolean untilExit) throws IOException {
+        List<String> command = new ArrayList<>(prefix);
         command.add(CachedJar.JAVA);
         command.addAll(QUICK_START);
         command.addAll(List.of("-Dloader.main=" + Preparation.class.getName(), "-cp", jar.toString()));

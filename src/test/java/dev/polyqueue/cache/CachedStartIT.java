@@ -9,7 +9,6 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +24,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 class CachedStartIT {
 
     private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final String MIGRATED = "Migrated the database schema";
 
     @TempDir
@@ -38,13 +37,13 @@ class CachedStartIT {
         Path first = DataDirectory.fresh();
         try (ServerProcess server = ServerProcess.start(first, variables)) {
             assertThat(server.output()).containsOnlyOnce(MIGRATED);
-            secrets = secrets(server, first);
+            secrets = secrets(first);
         }
 
         Path second = DataDirectory.fresh();
         try (ServerProcess server = ServerProcess.start(second, variables)) {
             assertThat(server.output()).doesNotContain(MIGRATED);
-            assertThat(secrets(server, second)).isNotEmpty().doesNotContainAnyElementsOf(secrets);
+            assertThat(secrets(second)).isNotEmpty().doesNotContainAnyElementsOf(secrets);
         }
     }
 
@@ -56,7 +55,7 @@ class CachedStartIT {
         assertThat(jar.command(List.of())).isEqualTo(plain);
 
         aPreparationThatIsGivenUpLeavesNoProcess(cache);
-        Process preparation = Preparation.start(JAR, cache, true);
+        Process preparation = prepare(cache);
         await().atMost(PATIENCE).until(() -> !preparation.isAlive());
 
         // With these options, Java exits if the archive does not fit
@@ -77,7 +76,7 @@ class CachedStartIT {
     }
 
     private static void aPreparationThatIsGivenUpLeavesNoProcess(UserCache cache) throws IOException {
-        Process preparation = Preparation.start(JAR, cache, true);
+        Process preparation = prepare(cache);
         await().atMost(PATIENCE)
                 .until(() -> preparation
                         .descendants()
@@ -89,6 +88,11 @@ class CachedStartIT {
         await().until(() -> !preparation.isAlive() && training.stream().noneMatch(ProcessHandle::isAlive));
     }
 
+    /** With its usual low priority, the process would hardly run while other tests keep the processors busy. */
+    private static Process prepare(UserCache cache) throws IOException {
+        return Preparation.start(List.of(), JAR, cache, true);
+    }
+
     private static void truncate(Path file) throws IOException {
         file.toFile().setWritable(true);
         try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
@@ -96,19 +100,13 @@ class CachedStartIT {
         }
     }
 
-    /** A server makes its secrets on first use. */
-    private static List<String> secrets(ServerProcess server, Path directory) throws IOException {
-        for (String call : List.of(
-                "/?Action=CreateQueue&QueueName=orders",
-                "/000000000000/orders?Action=SendMessage&MessageBody=42",
-                "/000000000000/orders?Action=ReceiveMessage")) {
-            URI.create(server.url() + call).toURL().openStream().close();
-        }
+    /** Waits for the signing key, which a server generates in the background. */
+    private static List<String> secrets(Path directory) throws IOException {
         String port = Files.readAllLines(directory.resolve("pg18/data/postmaster.pid"))
                 .get(3);
         String password = Files.readString(directory.resolve("pg18/password"));
-        return new JdbcTemplate(new DriverManagerDataSource(
-                        "jdbc:postgresql://127.0.0.1:" + port + "/polyqueue", "polyqueue", password))
-                .queryForList("SELECT md5(content) FROM cluster_secret", String.class);
+        JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(
+                        "jdbc:postgresql://127.0.0.1:" + port + "/polyqueue", "polyqueue", password));
+        return await().until(() -> jdbc.queryForList("SELECT md5(content) FROM cluster_secret", String.class), secrets -> !secrets.isEmpty());
     }
 }

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -229,10 +230,13 @@ class MemoryLimitIT {
         assertThat(call(publish).body()).contains("MessageId");
     }
 
-    /** With small messages they could take all places, and with large ones all memory. */
+    /**
+     * With small messages they could take all places, and with large ones all memory. Large ones use up the share of
+     * their host, so the working endpoint is then on another.
+     */
     @ParameterizedTest
-    @ValueSource(ints = {1, 250_000})
-    void twentyEndpointsThatHangOnOneHostDelayNoOther(int messageBytes) {
+    @CsvSource({"1, 127.0.0.1", "250000, localhost"})
+    void twentyEndpointsThatHangOnOneHostDelayNoOther(int messageBytes, String otherHost) {
         String stuck = createTopic("stuck-" + messageBytes, Map.of());
         String other = createTopic("other-" + messageBytes, Map.of());
         try (Receiver hanging = new Receiver();
@@ -243,7 +247,7 @@ class MemoryLimitIT {
                     IntStream.range(0, 20)
                             .mapToObj(i -> hanging.url() + "/" + i)
                             .toList());
-            subscribe(other, working, List.of(working.url()));
+            subscribe(other, working, List.of("http://" + otherHost + ":" + working.port()));
             hanging.answering(post -> {
                 new CountDownLatch(1).await();
                 return 204;
