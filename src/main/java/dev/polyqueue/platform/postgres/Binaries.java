@@ -5,6 +5,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,8 +32,19 @@ record Binaries(Path home) {
 
     static Optional<Path> besideJar(String fileName) {
         return Optional.ofNullable(new ApplicationHome(Binaries.class).getSource())
-                .map(jar -> jar.toPath().resolveSibling(fileName))
-                .filter(Files::exists);
+                .flatMap(jar -> beside(jar.toPath(), fileName));
+    }
+
+    /** Only a file of the jar's owner counts, because the jar may be in a directory to which all users can write. */
+    static Optional<Path> beside(Path jar, String fileName) {
+        Path file = jar.resolveSibling(fileName);
+        try {
+            return Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(jar))
+                    ? Optional.of(file)
+                    : Optional.empty();
+        } catch (IOException missing) {
+            return Optional.empty();
+        }
     }
 
     /** The version, the system and the processor of the programs, as a file name. */

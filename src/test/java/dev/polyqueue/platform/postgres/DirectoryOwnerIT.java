@@ -49,6 +49,22 @@ class DirectoryOwnerIT {
 
     @Test
     @Slow
+    void programsThatAnotherUserHasPutBesideTheJarAreIgnored() throws IOException {
+        assumeTrue(LaunchMode.FileOwner.of(directory).isRoot(), "for root only");
+        Path jar = Files.createFile(directory.resolve("polyqueue.jar"));
+        Path programs = Files.createDirectory(directory.resolve("programs"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), directory);
+        assertThat(Binaries.beside(jar, "programs")).contains(programs);
+
+        own(programs, NAMELESS);
+        Files.setAttribute(link, "unix:uid", NAMELESS, LinkOption.NOFOLLOW_LINKS);
+
+        assertThat(Binaries.beside(jar, "programs")).isEmpty();
+        assertThat(Binaries.beside(jar, "link")).isEmpty();
+    }
+
+    @Test
+    @Slow
     void filesOfRootAreGivenBackToTheOwnerOfTheDataDirectory() throws IOException {
         assumeTrue(LaunchMode.FileOwner.of(directory).isRoot(), "for root only");
         assumeTrue(othersMayEnter(directory), "only root may enter the build directory");
