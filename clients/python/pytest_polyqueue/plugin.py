@@ -57,8 +57,8 @@ class Run:
         self._session_account: Polyqueue | None = None
         self._dummy_keys = Switch(dummy_keys)
         self._dead_endpoints = Switch(dead_endpoints)
-        self._cleanup.callback(self._dummy_keys.turn, False)
-        self._cleanup.callback(self._dead_endpoints.turn, False)
+        self._has_had_account = False
+        self._cleanup.callback(self._end)
         self.foreign_clients: weakref.WeakSet[Any] = weakref.WeakSet()  # they may have the developer's keys
         self.early_client_created: str | None = None  # when a client was created that has no account
         self.test_uses_polyqueue = False  # the test that is running
@@ -77,6 +77,13 @@ class Run:
             self.foreign_clients.update(clients_without_account())
         self._dummy_keys.turn(keys)
         self._dead_endpoints.turn(endpoints)
+
+    def _end(self) -> None:
+        """Stays isolated after any account, because the application's threads and exit handlers outlive the run."""
+        self._session_account = None
+        self.isolate(keys=self._has_had_account, endpoints=self._has_had_account)
+        if self._has_had_account:
+            ENDED_RUNS.append(self)
 
     def url(self) -> str:
         if self._start_failure:  # rather than let every test wait for the same failure
@@ -99,6 +106,7 @@ class Run:
             print(line, file=sys.stderr, flush=True)
 
     def create_account(self, queues: str | Path | None = None, *, default: bool = False) -> Polyqueue:
+        self._has_had_account = True
         file = queues or self._config.getini("polyqueue_queues")
         return Polyqueue(
             self.url(),
@@ -120,6 +128,7 @@ class Run:
             self._cleanup.enter_context(pointing_at(self._session_account))
 
 
+ENDED_RUNS: list[Run] = []  # collecting them as garbage would turn their switches off
 RUN = pytest.StashKey[Run]()
 ACCOUNT = pytest.StashKey[Polyqueue]()
 

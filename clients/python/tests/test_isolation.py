@@ -148,6 +148,37 @@ def test_other_tests_have_their_own_keys_unless_they_share_a_fixture(project, aw
     assert aws == []
 
 
+@pytest.mark.parametrize("account", ["test", "session"])
+def test_an_application_that_outlives_the_tests_has_only_dummy_keys(project, aws, account):
+    project.makeini(f"[pytest]\npolyqueue_account = {account}")
+    project.makepyfile(
+        """
+        import application, atexit, gc, threading
+
+        def poll_after_the_tests():
+            threading.main_thread().join()
+            gc.collect()
+            application.poll()
+
+        def test(polyqueue):
+            threading.Thread(target=poll_after_the_tests).start()
+            atexit.register(application.poll_ignoring_the_endpoint)
+        """
+    )
+
+    project.runpytest_subprocess().assert_outcomes(passed=1)
+
+    assert aws == ["polyqueue-dummy"]
+
+
+def test_a_run_without_an_account_gives_the_keys_back(project, aws):
+    project.makepyfile("import application as a, atexit\ndef test(): atexit.register(a.poll_ignoring_the_endpoint)")
+
+    project.runpytest_subprocess().assert_outcomes(passed=1)
+
+    assert aws == ["AKIADEVELOPER"]
+
+
 def test_a_client_that_another_test_has_cached_is_refused(project, aws):
     project.makepyfile(
         """
