@@ -4,6 +4,7 @@ import collections
 import os
 import queue
 import subprocess
+import sys
 import threading
 import time
 import uuid
@@ -49,6 +50,9 @@ class Server:
         except OSError as error:
             needed = "Docker" if image else "Java 17 or later"
             raise RuntimeError(f"Cannot run {command[0]}. Polyqueue needs {needed}, or POLYQUEUE_URL") from error
+        if sys.platform != "win32":  # a forked worker, as from multiprocessing, would keep the input open
+            assert self._process.stdin
+            os.register_at_fork(after_in_child=self._process.stdin.close)
         try:
             self.url = self._await_url(notify)
             if image:

@@ -17,6 +17,13 @@ def assert_deleted(queue_url):
     assert b"NonExistentQueue" in error.value.read()
 
 
+def await_stop(server_log):
+    deadline = time.monotonic() + 60
+    while "stopped" not in server_log.read_text():
+        assert time.monotonic() < deadline
+        time.sleep(0.02)
+
+
 def test_an_application_that_connects_when_it_is_imported_shares_an_account_that_is_reset(project, monkeypatch):
     monkeypatch.setenv("AWS_PROFILE", "production")
     monkeypatch.setenv("AWS_ENDPOINT_URL_SQS", "http://127.0.0.1:1")
@@ -199,7 +206,25 @@ def test_the_server_stops_when_the_whole_run_is_killed(project, server_log):
     run = subprocess.run([sys.executable, "-m", "pytest"], start_new_session=True, check=False)
 
     assert run.returncode == -signal.SIGKILL
-    deadline = time.monotonic() + 60
-    while "stopped" not in server_log.read_text():
-        assert time.monotonic() < deadline
-        time.sleep(0.02)
+    await_stop(server_log)
+
+
+def test_a_forked_worker_does_not_hold_the_lease_of_a_killed_run(project, server_log):
+    project.makepyfile(
+        """
+        import os, signal
+
+        def test(polyqueue):
+            if os.fork() == 0:
+                signal.pause()
+            os.kill(os.getpid(), signal.SIGKILL)
+        """
+    )
+
+    run = subprocess.Popen([sys.executable, "-m", "pytest"], start_new_session=True)
+
+    try:
+        assert run.wait() == -signal.SIGKILL
+        await_stop(server_log)
+    finally:
+        os.killpg(run.pid, signal.SIGKILL)
