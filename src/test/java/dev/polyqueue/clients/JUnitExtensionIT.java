@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -36,6 +37,7 @@ class JUnitExtensionIT {
     @BeforeAll
     @Timeout(value = 11, unit = MINUTES) // a first start without a class archive, beside the fault test
     static void runSamples() throws IOException, InterruptedException {
+        damageCachedJar();
         output = run(LOG, Map.of("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "true"), "all");
     }
 
@@ -70,11 +72,25 @@ class JUnitExtensionIT {
     /** Like the artifact with the classifier {@code embedded}, but the jar in it only refers to the server's classes. */
     private static Path embeddedServer() throws IOException {
         Path jar = directory.resolve("server.jar");
+        if (Files.exists(jar)) {
+            return jar;
+        }
         try (JarOutputStream outer = new JarOutputStream(Files.newOutputStream(jar))) {
             outer.putNextEntry(new JarEntry("polyqueue.jar"));
             ThinJar.writeTo(outer);
         }
         return jar;
+    }
+
+    /** Leaves a copy with the right name and size in the cache, which the client must replace. */
+    private static void damageCachedJar() throws IOException {
+        try (JarFile outer = new JarFile(embeddedServer().toFile())) {
+            JarEntry jar = outer.getJarEntry("polyqueue.jar");
+            Path entries = Files.createDirectories(directory.resolve("polyqueue/entries"));
+            Files.write(
+                    entries.resolve("embedded-" + Long.toHexString(jar.getCrc()) + ".jar"),
+                    new byte[(int) jar.getSize()]);
+        }
     }
 
     private static List<String> lines(String prefix) {

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.jar.JarEntry;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,12 +66,19 @@ final class ServerJar {
             JarEntry original = entry.getJarEntry();
             Path jar = Files.createDirectories(entries)
                     .resolve("embedded-" + Long.toHexString(original.getCrc()) + ".jar");
-            if (jar.toFile().length() != original.getSize()) {
+            if (!Files.exists(jar) || checksum(jar) != original.getCrc()) {
                 copyAtomically(entry, jar);
             }
             return jar.toFile().setLastModified(System.currentTimeMillis()) ? jar : null;
         } catch (IOException e) {
             return null;
+        }
+    }
+
+    private static long checksum(Path file) throws IOException {
+        try (CheckedInputStream content = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
+            content.transferTo(OutputStream.nullOutputStream());
+            return content.getChecksum().getValue();
         }
     }
 
