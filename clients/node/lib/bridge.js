@@ -5,9 +5,10 @@
 const path = require('node:path');
 const { MessageChannel, Worker, receiveMessageOnPort } = require('node:worker_threads');
 const { shared, mainProcess } = require('./main-context');
+const { START_SECONDS } = require('./server');
 
 /** Each task has a shorter deadline of its own. This one is for a thread that has died. */
-const THREAD_DEADLINE_MILLIS = 180_000;
+const THREAD_DEADLINE_MILLIS = (START_SECONDS + 60) * 1000;
 
 function post(task, argument, done) {
   if (!shared.thread) {

@@ -99,4 +99,4 @@ function containerCommand(image, name) {
   ];
 }
 
-module.exports = { startServer };
+module.exports = { startServer, START_SECONDS };
