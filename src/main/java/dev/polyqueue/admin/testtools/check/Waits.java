@@ -2,10 +2,12 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.engine.account.ServerState;
 import dev.polyqueue.platform.web.InvalidRequest;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +18,7 @@ import org.springframework.stereotype.Component;
 /** Waits for conditions without holding a thread. */
 @Component
 @ConditionalOnTestTools
-final class Waits {
+final class Waits implements ServerState {
 
     /** Conditions also change without an event: by a request, by time, or through another server. */
     private static final Duration POLL = Duration.ofMillis(50);
@@ -27,6 +29,7 @@ final class Waits {
     static final int MAX_WAITS = 4_000;
 
     private final Semaphore slots = new Semaphore(MAX_WAITS);
+    private final Set<Wait> active = ConcurrentHashMap.newKeySet();
     private final History history;
     private final Executor executor;
 
@@ -50,6 +53,18 @@ final class Waits {
         return new Wait(wait, DATABASE_POLL, condition).begin(accounts);
     }
 
+    /** Fails all waits, because one that went on could move the clock of the next test run. */
+    @Override
+    public void clear() {
+        active.forEach(wait -> wait.result.completeExceptionally(
+                InvalidRequest.conflict("The test run that began this check has ended")));
+    }
+
+    @Override
+    public boolean isBusy() {
+        return !active.isEmpty();
+    }
+
     private final class Wait {
 
         private final long deadline;
@@ -71,11 +86,13 @@ final class Waits {
                 return CompletableFuture.failedFuture(
                         InvalidRequest.refused(429, "TooManyChecks", MAX_WAITS + " checks are waiting already"));
             }
+            active.add(this);
             Runnable stopListening = history.listen(accounts, () -> news.complete(true));
             test(CompletableFuture.completedFuture(false));
             return result.whenCompleteAsync(
                     (met, failure) -> {
                         stopListening.run();
+                        active.remove(this);
                         slots.release();
                     },
                     executor);
@@ -99,7 +116,7 @@ final class Waits {
         private void goOn(boolean met, boolean wasLast) {
             if (met || wasLast) {
                 result.complete(met);
-            } else {
+            } else if (!result.isDone()) {
                 long pause = Math.min(deadline - System.nanoTime(), poll.toNanos());
                 test(news.completeOnTimeout(false, pause, TimeUnit.NANOSECONDS));
             }
