@@ -87,7 +87,7 @@ function jarCommand(env) {
     );
   }
   const java = env.JAVA_HOME ? path.join(env.JAVA_HOME, 'bin', 'java') : 'java';
-  return [java, '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', jar, 'lease'];
+  return [java, '-XX:TieredStopAtLevel=1', '-jar', jar, 'lease'];
 }
 
 function containerCommand(image, name) {

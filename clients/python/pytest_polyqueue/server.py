@@ -108,7 +108,7 @@ def _jar_command() -> list[str]:
         )
     home = os.environ.get("JAVA_HOME")
     java = os.path.join(home, "bin", "java") if home else "java"
-    return [java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", str(jar), "lease"]
+    return [java, "-XX:TieredStopAtLevel=1", "-jar", str(jar), "lease"]
 
 
 def _container_command(image: str, name: str) -> list[str]:

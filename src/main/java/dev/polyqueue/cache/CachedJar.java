@@ -61,17 +61,16 @@ public final class CachedJar {
 
     /**
      * Starts a process of low priority that creates the missing entries, and returns at once. That process shares no
-     * pipe with this one. It may outlive this one, unless the variable {@code CI} is set.
+     * pipe with this one. It may outlive this one.
      *
      * <p>Call this on every run, since it also marks the entries as used, and preferably once the server is ready, so that
      * the two do not compete for processors.
      */
     public void prepareInBackground() {
-        String ci = System.getenv("CI");
-        prepare(ci != null && !ci.isEmpty());
+        prepare(false);
     }
 
-    /** Like {@link #prepareInBackground}, but the preparation is always given up when this process ends. */
+    /** Like {@link #prepareInBackground}, but the preparation is given up when this process ends. */
     public void prepareUntilExit() {
         prepare(true);
     }

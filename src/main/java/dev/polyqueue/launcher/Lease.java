@@ -30,9 +30,11 @@ final class Lease {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration CLEAN_TIMEOUT = Duration.ofMinutes(1);
 
-    /** These shorten the start. The last one keeps a killed JVM from leaving a file. */
-    private static final List<String> JVM_OPTIONS =
-            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData");
+    /** The first option shortens the start. The second keeps a killed JVM from leaving a file. */
+    private static final List<String> JVM_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
+
+    /** This program, where it exists, shields a kept server from Ctrl-C in the run that has started it. */
+    private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private final RunVariables variables;
     private final Duration keepTime;
@@ -147,8 +149,11 @@ final class Lease {
                         position,
                         Files.copy(jar, directory.resolve("polyqueue.jar")).toString());
             }
+            if (Files.isExecutable(SETSID)) {
+                command.add(0, SETSID.toString());
+            }
             process = builder(command, variables.ofKeptServer())
-                    .directory(directory.resolve("..").normalize().toFile())
+                    .directory(slot.directory().toFile()) // private, since PATH and the like can have relative entries
                     .redirectOutput(Redirect.appendTo(slot.log().toFile()))
                     .start();
             ServerProcess server = ServerProcess.of(process, directory);
@@ -212,11 +217,15 @@ final class Lease {
 
     private List<String> command(Path directory, String... properties) {
         List<String> options = new ArrayList<>(JVM_OPTIONS);
+        if (!variables.chooseGarbageCollector()) { // Java refuses to start with two
+            options.add("-XX:+UseSerialGC");
+        }
         options.add("-D" + ControlServer.DIRECTORY_PROPERTY + "=" + directory);
         options.addAll(List.of(properties));
         List<String> command = cachedJar.command(options);
         command.add("--polyqueue.ephemeral=true");
         command.add("--spring.config.location=classpath:/"); // not the application.properties of the tested application
+        command.addAll(List.of("--server.address=127.0.0.1", "--server.port=0")); // whatever JAVA_TOOL_OPTIONS says
         return command;
     }
 

@@ -23,6 +23,8 @@ record RunVariables(Map<String, String> all) {
     /** These change how a server behaves, so a kept server serves only runs with the same values. */
     private static final Pattern SETTINGS = Pattern.compile("JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
 
+    private static final Pattern GARBAGE_COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Parallel|Z|Shenandoah)GC");
+
     /** Java and PostgreSQL need these to run on Linux, macOS and Windows. */
     private static final Pattern SYSTEM = Pattern.compile("PATH|HOME|USER|LANG|LC_.*|TZ|TMPDIR|XDG_CACHE_HOME"
             + "|(DY)?LD_LIBRARY_PATH|SYSTEMROOT|SYSTEMDRIVE|WINDIR|COMSPEC|PATHEXT|TEMP|TMP|USERPROFILE|LOCALAPPDATA");
@@ -55,6 +57,11 @@ record RunVariables(Map<String, String> all) {
     /** The part of a kept server's identity that comes from the variables. */
     SortedMap<String, String> settings() {
         return select(SETTINGS.asMatchPredicate());
+    }
+
+    /** Whether the options that every JVM of the run gets name a garbage collector. */
+    boolean chooseGarbageCollector() {
+        return settings().values().stream().anyMatch(GARBAGE_COLLECTOR.asPredicate());
     }
 
     /** A kept server outlives the run, so it gets only what it needs, and none of the run's secrets. */

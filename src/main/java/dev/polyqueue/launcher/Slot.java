@@ -29,6 +29,10 @@ final class Slot {
         this.directory = Files.createDirectories(directory);
     }
 
+    Path directory() {
+        return directory;
+    }
+
     Path socket() {
         return directory.resolve("socket");
     }

@@ -13,6 +13,7 @@ import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -47,7 +48,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/** Servers that are kept between test runs. The tests are ordered, so that they need only five starts in all. */
+/** Servers that are kept between test runs. The tests are ordered, so that they need only six starts in all. */
 @Slow
 @Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -56,6 +57,7 @@ class KeptServerIT {
 
     private static final String STALE = "stale";
     private static final String OTHER_ACCOUNT = "123456789012";
+    private static final String APPLICATION_OPTIONS = "-XX:+UseParallelGC -Dserver.address=0.0.0.0 -Dserver.port=18080";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** Each shows {@link #STALE} or {@link #OTHER_ACCOUNT} after {@link #leaveTraces}. */
@@ -157,6 +159,32 @@ class KeptServerIT {
         assertNoTraces(second.url());
     }
 
+    @Order(3)
+    @Test
+    void aCheckThatOutlastsARunDoesNotMoveTheClockOfTheNext() throws Exception {
+        Run first = lease(Map.of());
+        String check = "{'queue': 'orders', 'wait': '60s', 'processingTime': '10ms'}";
+        var unused = HTTP.sendAsync(
+                request(
+                                first.url() + "/_polyqueue/clock/advance-until-dead-lettered",
+                                "POST",
+                                "application/json",
+                                check)
+                        .build(),
+                BodyHandlers.discarding());
+        get(first.url(), "queues");
+        first.finish();
+
+        String url = lease(Map.of()).url();
+        String queues = "[{name: orders, deadLetterQueue: {name: dead, maxReceiveCount: 3}}, {name: dead}]";
+        call(url, "PUT", "accounts/default", "{'queues': '{sqs: {queues: " + queues + "}}'}");
+        sqs(url, "SendMessage", "{'QueueUrl': '/000000000000/orders', 'MessageBody': 'once'}");
+
+        String receive = "{'QueueUrl': '/000000000000/orders', 'VisibilityTimeout': 600, 'WaitTimeSeconds': 2}";
+        assertThat(send(sqsRequest(url, "ReceiveMessage", receive))).contains("once");
+        assertThat(send(sqsRequest(url, "ReceiveMessage", receive))).doesNotContain("once");
+    }
+
     @Order(4)
     @Test
     void cleaningKnowsEveryTable() throws Exception {
@@ -248,7 +276,10 @@ class KeptServerIT {
         assertThat(Files.readString(process.resolve("environ")))
                 .contains("XDG_CACHE_HOME=")
                 .doesNotContain("PYTHONPATH", "POLYQUEUE_PORT");
-        assertThat(process.resolve("cwd").toRealPath()).isEqualTo(runs.temporary.toRealPath());
+        assertThat(process.resolve("cwd").toRealPath()).isEqualTo(server.log().getParent());
+        assertThat(Files.readString(process.resolve("stat")).split(" ")[4])
+                .as("its process group")
+                .isEqualTo(Long.toString(server.process().pid()));
         assertThat(process.resolve("fd/1").toRealPath()).isEqualTo(server.log());
         assertThat(Files.readString(process.resolve("cmdline"))).doesNotContain(runs.project.toString());
     }
@@ -356,6 +387,34 @@ class KeptServerIT {
         assertThat(server.info().command()).isEmpty();
         run.finish();
         assertThat(runs.temporary).isEmptyDirectory();
+    }
+
+    @Order(15)
+    @ParameterizedTest
+    @EnumSource
+    void javaOptionsForTheApplicationNeitherStopNorExposeTheServer(Client client) throws Exception {
+        assumeInstalled(client);
+
+        Run run = runs.start(client, Map.of("JAVA_TOOL_OPTIONS", APPLICATION_OPTIONS));
+
+        int port = URI.create(run.url()).getPort();
+        assertThat(port).isNotEqualTo(18080);
+        try (Socket socket = new Socket()) { // only a server on all addresses has this one too
+            assertThatThrownBy(() -> socket.connect(new InetSocketAddress("127.0.0.2", port), 1000))
+                    .isInstanceOf(IOException.class);
+        }
+        run.finish();
+    }
+
+    @Order(16)
+    @Test
+    void aRunWithAnotherJarGetsAnotherServer() throws Exception {
+        Map<String, String> variables = Map.of("JAVA_TOOL_OPTIONS", APPLICATION_OPTIONS);
+        lease(variables).finish();
+        runs.changeJar();
+
+        assertThat(runs.start("lease", variables).awaitText("Polyqueue is starting a server"))
+                .contains("keeps it");
     }
 
     private static void assumeInstalled(Client client) throws Exception {

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +44,7 @@ final class TestRuns {
 
     /** Each runs one test that prints its server's URL, and uses the server again when its input ends. */
     enum Client {
-        JUNIT(JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", WaitingSample.class.getName()),
+        JUNIT(JAVA, "-XX:TieredStopAtLevel=1", WaitingSample.class.getName()),
         PYTEST("python3", "-B", "-m", "pytest", "-qs", "-p", "pytest_polyqueue", "-p", "no:cacheprovider"),
         NODE(
                 "node",
@@ -76,14 +78,23 @@ final class TestRuns {
     }
 
     Run start(Client client) throws IOException {
-        return start(client.command, Map.of());
+        return start(client, Map.of());
+    }
+
+    Run start(Client client, Map<String, String> variables) throws IOException {
+        return start(client.command, variables);
+    }
+
+    /** Adds a file to the jar, as a new build would. */
+    void changeJar() throws IOException {
+        try (FileSystem content = FileSystems.newFileSystem(jar)) {
+            Files.createFile(content.getPath("changed"));
+        }
     }
 
     /** Runs a command of the jar. */
     Run start(String command, Map<String, String> variables) throws IOException {
-        return start(
-                List.of(JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", jar.toString(), command),
-                variables);
+        return start(List.of(JAVA, "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), command), variables);
     }
 
     String outputOf(String command) throws IOException, InterruptedException {

@@ -40,7 +40,6 @@ final class ServerProcess implements LocalServer {
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
                         "-jar",
                         jar.toString(),
                         "lease")
