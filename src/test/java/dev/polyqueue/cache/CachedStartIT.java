@@ -106,7 +106,9 @@ class CachedStartIT {
                 .get(3);
         String password = Files.readString(directory.resolve("pg18/password"));
         JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(
-                        "jdbc:postgresql://127.0.0.1:" + port + "/polyqueue", "polyqueue", password));
-        return await().until(() -> jdbc.queryForList("SELECT md5(content) FROM cluster_secret", String.class), secrets -> !secrets.isEmpty());
+                "jdbc:postgresql://127.0.0.1:" + port + "/polyqueue", "polyqueue", password));
+        return await().until(
+                        () -> jdbc.queryForList("SELECT md5(content) FROM cluster_secret", String.class),
+                        secrets -> !secrets.isEmpty());
     }
 }

@@ -49,7 +49,7 @@ class StandardQueueIT {
         }
         assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many);
 
-        engine.receive(queue, 2);
+        assertThat(engine.receive(queue, 2)).hasSize(2);
 
         assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many + 2);
     }

@@ -80,7 +80,8 @@ record Binaries(Path home) {
 
     /** The cache has the archive without its compression, which takes nearly all of the time. */
     private static boolean unpackFromCache(Optional<UserCache> cache, Path home) {
-        Optional<Path> entry = cache.flatMap(present -> present.findOrCreate(name(), directory -> {
+        // The suffix keeps a jar in the cache, such as the Java client's, from taking the entry for programs beside it
+        Optional<Path> entry = cache.flatMap(present -> present.findOrCreate(name() + "-archive", directory -> {
             try (InputStream archive = bundledArchive()) {
                 Files.copy(archive, directory.resolve(ARCHIVE));
             }

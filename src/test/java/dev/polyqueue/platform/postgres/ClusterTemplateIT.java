@@ -58,6 +58,9 @@ class ClusterTemplateIT {
                 assertThat(Files.getPosixFilePermissions(copy.data().resolve("global/pg_control")))
                         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
             }
+            assertThat(Binaries.beside(Files.createFile(cache.resolve("entries/embedded.jar")), Binaries.name()))
+                    .as("programs beside the Java client's copy of the jar")
+                    .isEmpty();
             String verifier = query(first, "SELECT rolpassword FROM pg_authid WHERE rolname = current_user");
             assertThat(new String(Files.readAllBytes(file("database-.*\\.tar")), StandardCharsets.ISO_8859_1))
                     .matches(text -> !text.contains(first.password()) && !text.contains(verifier), "has no password");
