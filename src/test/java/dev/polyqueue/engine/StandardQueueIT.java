@@ -43,15 +43,20 @@ class StandardQueueIT {
         int many = 21_000; // other counts are cached above 20,000
         Queue queue = engine.standard();
         engine.send(queue, Collections.nCopies(many + 5, "m").toArray(String[]::new));
-        for (int left = many; left > 0; ) {
+        receiveExactly(queue, many);
+        assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many);
+
+        receiveExactly(queue, 2);
+
+        assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many + 2);
+    }
+
+    /** A short poll on the shared server may return fewer messages than it asks for. */
+    private static void receiveExactly(Queue queue, int count) {
+        for (int left = count; left > 0; ) {
             left -= EngineFixture.get(engine.receiving(queue, Math.min(left, 1_000), 3_600_000, 0))
                     .size();
         }
-        assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many);
-
-        assertThat(engine.receive(queue, 2)).hasSize(2);
-
-        assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many + 2);
     }
 
     @Test
