@@ -5,6 +5,7 @@ import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.admin.testtools.TestAccount;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Delivery;
@@ -41,6 +42,7 @@ class StandardQueueIT {
     @Test
     void theCountOfMessagesInFlightIsCurrentEvenIfThereAreMany() {
         int many = 21_000; // other counts are cached above 20,000
+        leaveDuplicateInAnotherAccount();
         Queue queue = engine.standard();
         engine.send(queue, Collections.nCopies(many + 5, "m").toArray(String[]::new));
         receiveExactly(queue, many);
@@ -51,7 +53,14 @@ class StandardQueueIT {
         assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many + 2);
     }
 
-    /** A short poll on the shared server may return fewer messages than it asks for. */
+    private static void leaveDuplicateInAnotherAccount() {
+        TestAccount other = TestAccount.shared();
+        String queue = other.sqs.createQueue(create -> create.queueName("orders")).queueUrl();
+        assertThat(other.post("faults", "{\"duplicate\":true}").status()).isEqualTo(201);
+        other.send(queue, "one");
+        assertThat(other.receive(queue)).isNotEmpty();
+    }
+
     private static void receiveExactly(Queue queue, int count) {
         for (int left = count; left > 0; ) {
             left -= EngineFixture.get(engine.receiving(queue, Math.min(left, 1_000), 3_600_000, 0))

@@ -91,6 +91,11 @@ public final class Duplicates implements AccountState {
         originals.remove(Name.of(receipt));
     }
 
+    /** Counts the deliveries that consumers hold and that the store does not know of. */
+    long countInFlight(int consumerGroupId) {
+        return addTo(new MessageCounts(0, 0, 0), consumerGroupId, null).inFlight() + countOvertaken(consumerGroupId);
+    }
+
     /** How many consumers are still working on a message that was deleted through its duplicate. */
     public long countOvertaken(int consumerGroupId) {
         return originals.entrySet().stream()

@@ -212,11 +212,10 @@ final class FaultyMessageStore implements MessageStore {
     /** A reset waits for this, so it is all that consumers have received and may still delete, and nothing that is held back. */
     @Override
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
-        CompletableFuture<Long> claimed = duplicates.isEmpty()
-                ? store.countInFlight(queue, consumerGroup)
-                : count(queue, consumerGroup, null)
-                        .thenApply(counts -> counts.inFlight() + duplicates.countOvertaken(consumerGroup.id()));
-        return claimed.thenApply(all -> Math.max(0, all - late.count(consumerGroup.id(), clocks.now(queue.account()))));
+        return store.countInFlight(queue, consumerGroup).thenApply(stored -> {
+            long heldBack = late.count(consumerGroup.id(), clocks.now(queue.account()));
+            return Math.max(0, stored + duplicates.countInFlight(consumerGroup.id()) - heldBack);
+        });
     }
 
     @Override
