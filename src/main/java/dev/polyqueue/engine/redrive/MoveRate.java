@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MoveRate {
 
-    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_PAUSE_MILLIS = 2_000;
     private static final long SECOND = 1_000;
 
     /** Since when a task has been running without a pause, and how many messages it had moved by then. */
-    private record Run(long since, long moved, long lastNanos) {}
+    private record Run(long since, long moved, long lastAt, long lastNanos) {}
 
     private final LongSupplier nanoTime;
     private final Map<String, Run> runs = new HashMap<>();
@@ -39,11 +39,11 @@ public final class MoveRate {
             return Long.MAX_VALUE;
         }
         long nanos = nanoTime.getAsLong();
-        Run run = runs.get(taskId);
-        if (run == null || nanos - run.lastNanos > MAX_PAUSE_NANOS) {
-            run = new Run(now, moved, nanos);
-        }
-        runs.put(taskId, new Run(run.since, run.moved, nanos));
+        Run last = runs.getOrDefault(taskId, new Run(now, moved, now, nanos));
+        // A pause is time that has passed on both clocks: a test may have frozen or advanced the account's.
+        long pause = Math.min(now - last.lastAt, TimeUnit.NANOSECONDS.toMillis(nanos - last.lastNanos));
+        Run run = new Run(pause > MAX_PAUSE_MILLIS ? last.since + pause : last.since, last.moved, now, nanos);
+        runs.put(taskId, run);
         long first = run.moved == 0 ? 1 : 0;
         return Math.max(0, (now - run.since) * perSecond / SECOND + first - (moved - run.moved));
     }

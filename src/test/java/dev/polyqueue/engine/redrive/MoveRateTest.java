@@ -41,6 +41,14 @@ class MoveRateTest {
     }
 
     @Test
+    void aSlowServerDoesNotLoseTheTimeByWhichAFrozenClockWasAdvanced() {
+        long frozenAt = now;
+        rate.allowance("task", 0, PER_SECOND, frozenAt);
+        now += TimeUnit.MINUTES.toMillis(1);
+        assertThat(rate.allowance("task", 1, PER_SECOND, frozenAt + 1_000)).isEqualTo(PER_SECOND);
+    }
+
+    @Test
     void tasksThatHaveEndedAreForgotten() {
         allowed(0);
         rate.keep(List.of());
