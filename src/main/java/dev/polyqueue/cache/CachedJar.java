@@ -61,17 +61,16 @@ public final class CachedJar {
 
     /**
      * Starts a low-priority process that creates the missing entries, and returns at once. That process does not
-     * inherit this one's standard streams. It may outlive this one, unless the variable {@code CI} is set.
+     * inherit this one's standard streams. It may outlive this one.
      *
      * <p>Call this on every run, since it also marks the entries as used. Prefer calling it once the server is ready,
      * so that the two do not compete for CPU.
      */
     public void prepareInBackground() {
-        String ci = System.getenv("CI");
-        prepare(ci != null && !ci.isEmpty());
+        prepare(false);
     }
 
-    /** Like {@link #prepareInBackground}, but the preparation is always aborted when this process exits. */
+    /** Like {@link #prepareInBackground}, but the preparation is aborted when this process exits. */
     public void prepareUntilExit() {
         prepare(true);
     }

@@ -91,6 +91,11 @@ public final class Duplicates implements AccountState {
         originals.remove(ReceiveKey.of(receipt));
     }
 
+    /** Counts the deliveries that consumers hold and that the store does not know of. */
+    long countInFlight(int consumerGroupId) {
+        return addTo(new MessageCounts(0, 0, 0), consumerGroupId, null).inFlight() + countDeletedByDuplicate(consumerGroupId);
+    }
+
     /**
      * Counts the original deliveries that consumers still work on although the message was deleted through its
      * duplicate.

@@ -173,11 +173,9 @@ final class FaultyDeliveryStore implements DeliveryStore {
      */
     @Override
     public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
-        CompletableFuture<Long> claimed = duplicates.isEmpty()
-                ? store.countInFlight(queue, consumerGroup)
-                : count(queue, consumerGroup, null)
-                        .thenApply(
-                                counts -> counts.inFlight() + duplicates.countDeletedByDuplicate(consumerGroup.id()));
-        return claimed.thenApply(all -> Math.max(0, all - late.count(consumerGroup.id(), clocks.now(queue.account()))));
+        return store.countInFlight(queue, consumerGroup).thenApply(stored -> {
+            long heldBack = late.count(consumerGroup.id(), clocks.now(queue.account()));
+            return Math.max(0, stored + duplicates.countInFlight(consumerGroup.id()) - heldBack);
+        });
     }
 }
