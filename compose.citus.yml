@@ -1,5 +1,5 @@
 # Two Polyqueue servers on a Citus cluster of a coordinator and two workers: docker compose -f compose.citus.yml up
-# On one machine this is slower than docker-compose.yml. It shows how the parts fit together, see docs/scaling.md.
+# On one machine this is slower than docker-compose.yml. It shows how the parts fit together, see docs/operations/scaling.md.
 # Change the password before making the ports accessible to others.
 x-citus: &citus
   image: citusdata/citus:13.2.0

@@ -3,7 +3,7 @@ openapi: 3.1.0
 info:
   title: Polyqueue's console
   description: |
-    These are the requests of the web console at `/console/`. `docs/access-control.md` in the source code says who may
+    These are the requests of the web console at `/console/`. `docs/operations/access-control.md` in the source code says who may
     send them. Looking at messages changes nothing. With `POLYQUEUE_CONSOLE=read-only`, requests that change something
     get status 403.
   license:
@@ -190,7 +190,7 @@ paths:
       tags:
       - Queues
       summary: Creates a queue
-      description: "The body has the format of a queue in a queue file (`docs/queues-from-a-file.md`), and is checked by the rules of the queue's API."
+      description: "The body has the format of a queue in a queue file (`docs/guides/queue-files.md`), and is checked by the rules of the queue's API."
       operationId: addQueue
       parameters:
       - name: api
@@ -356,7 +356,7 @@ paths:
       tags:
       - Queues
       summary: Changes the attributes and tags of a queue
-      description: "The body has the format of a queue in a queue file (`docs/queues-from-a-file.md`). Omitted attributes keep their values. Unlike in a file, `tags` replaces all existing tags. If any value is invalid, nothing changes."
+      description: "The body has the format of a queue in a queue file (`docs/guides/queue-files.md`). Omitted attributes keep their values. Unlike in a file, `tags` replaces all existing tags. If any value is invalid, nothing changes."
       operationId: changeQueue
       parameters:
       - name: queue

@@ -5,7 +5,7 @@ info:
   version: "1"
   summary: Health, metrics, the endpoints of LocalStack and ElasticMQ, and API documents.
   description: |
-    These endpoints are read-only: no request changes a queue or a message. `docs/access-control.md` in the source code
+    These endpoints are read-only: no request changes a queue or a message. `docs/operations/access-control.md` in the source code
     says who may use them. To view the documents and send requests from a browser, open `/swagger-ui.html`.
 
     All other errors have a body like `{"code":"NotFound","message":"Not Found","status":404}`.
@@ -130,7 +130,7 @@ paths:
       operationId: scrape
       tags: [Metrics]
       summary: Read all metrics, for Prometheus
-      description: '`docs/metrics.md` in the source code describes the metrics.'
+      description: '`docs/operations/metrics.md` in the source code describes the metrics.'
       parameters:
         - name: includedNames
           in: query

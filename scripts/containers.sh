@@ -120,8 +120,8 @@ check "the image with the AWS CLI is built" build --target awscli --tag polyqueu
 check "the default image's user, signal, health check and labels are as they should be" properties
 check "it has a cache for a faster start, which fits" fast_start
 check "the README's command for containers" compose_command
-check "the command in docs/moving-from-localstack.md" from_localstack
-check "the command in docs/moving-from-elasticmq.md, with its queues" from_elasticmq
+check "the command in docs/guides/moving-from-localstack.md" from_localstack
+check "the command in docs/guides/moving-from-elasticmq.md, with its queues" from_elasticmq
 check "a compose file for LocalStack: init scripts, awslocal, an init container, a clean stop, a restart" like_localstack
 check "one for LocalStack 1, on the default image, which names the other for awslocal" like_localstack_1
 check "one for ElasticMQ: -Dconfig.file, health checks, the console on 9325" like_elasticmq
@@ -132,7 +132,7 @@ if [[ -n $own_engine ]]; then
 fi
 check "PolyqueueContainer is ready for the SDKs of Amazon, Oracle and Alibaba" tests PolyqueueContainerIT
 check "Testcontainers' LocalStackContainer starts the image" tests LocalStackContainerIT
-check "the recipes for JUnit in docs/testing.md" tests PagesIT#javaDoesWhatThePageSays
+check "the recipes for JUnit in docs/guides/testing.md" tests PagesIT#javaDoesWhatThePageSays
 check "both compose files: all SDKs, kill -9 of all containers, nothing lost, no delete undone, a clean stop" \
   tests KillContainersIT
 if [[ ${1:-} == --all ]]; then
@@ -141,7 +141,7 @@ if [[ ${1:-} == --all ]]; then
     tests PostgresContainerIT,SendIT,LifecycleIT,SettleIT,StandardQueueIT,FifoQueueIT \
     -Dpolyqueue.test.postgres=testcontainers
   if timeout 300 docker pull -q "$(awk '/image: citusdata/ { print $2; exit }' compose.citus.yml)" >"$log" 2>&1; then
-    check "the command in docs/scaling.md starts a Citus cluster" citus_command
+    check "the command in docs/operations/scaling.md starts a Citus cluster" citus_command
   else
     say "skipped  compose.citus.yml: its image cannot be pulled, and has no stand-in"
   fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the documented commands that start a server from its jar, word for word: those in the README, docs/operating.md and
-# docs/testing.md, and "mvn spring-boot:run". Leaves nothing behind but the build.
+# Runs the documented commands that start a server from its jar, word for word: those in the README, docs/operations/operating.md and
+# docs/guides/testing.md, and "mvn spring-boot:run". Leaves nothing behind but the build.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/snippet.sh
@@ -52,14 +52,14 @@ echo 'ok  the run command of the README'
 
 cp target/polyqueue.jar "$scratch"
 postgres=$scratch/data/pg18
-command=$(snippet docs/operating.md '<!-- database-command -->')
+command=$(snippet docs/operations/operating.md '<!-- database-command -->')
 command=${command//db.example:5432/127.0.0.1:$(sed -n 4p "$postgres/data/postmaster.pid")}
 command=${command//choose one/$(< "$postgres/password")}
 start "$scratch/second.log" "$scratch" "$command"
 curl -fsS "$url/000000000000/hello?Action=ReceiveMessage&WaitTimeSeconds=5" | grep -q '<Body>Hello</Body>'
 stop "$server"
 stop "$first"
-echo 'ok  a second server on the same database, as in docs/operating.md, and both stop'
+echo 'ok  a second server on the same database, as in docs/operations/operating.md, and both stop'
 
 start "$scratch/third.log" . 'mvn -q -B -Dmaven.test.skip spring-boot:run'
 curl -fsS "$url/?Action=ListQueues" | grep -q '/hello</QueueUrl>'
@@ -69,6 +69,6 @@ echo 'ok  mvn spring-boot:run'
 
 mkdir "$scratch/target"
 mv "$scratch/polyqueue.jar" "$scratch/target"
-command=$(snippet docs/testing.md '<!-- ephemeral-command -->')
+command=$(snippet docs/guides/testing.md '<!-- ephemeral-command -->')
 (cd "$scratch" && bash -euc "$command" > /dev/null)
-echo 'ok  an ephemeral server, as in docs/testing.md'
+echo 'ok  an ephemeral server, as in docs/guides/testing.md'

@@ -54,7 +54,7 @@ compose_command() {
 citus_command() {
   SECOND_PORT=$(free_port)
   export SECOND_PORT
-  as_written . docs/scaling.md '<!-- citus-command -->' 9324
+  as_written . docs/operations/scaling.md '<!-- citus-command -->' 9324
   # The servers would also work with tables that are not distributed
   docker compose -f compose.citus.yml run --rm -T register-workers --tuples-only --no-align \
     --command="SELECT count(DISTINCT nodename) FROM citus_shards WHERE table_name = 'delivery'::regclass" | grep -x 2
@@ -62,14 +62,14 @@ citus_command() {
 }
 
 from_localstack() {
-  as_written . docs/moving-from-localstack.md '<!-- docker-command -->' 4566
+  as_written . docs/guides/moving-from-localstack.md '<!-- docker-command -->' 4566
   remove_volume
 }
 
 from_elasticmq() {
   mkdir -p "$work/elasticmq"
-  snippet docs/queues-from-a-file.md '<!-- elasticmq -->' > "$work/elasticmq/elasticmq.conf"
-  as_written "$work/elasticmq" docs/moving-from-elasticmq.md '<!-- docker-command -->' 9324
+  snippet docs/guides/queue-files.md '<!-- elasticmq -->' > "$work/elasticmq/elasticmq.conf"
+  as_written "$work/elasticmq" docs/guides/moving-from-elasticmq.md '<!-- docker-command -->' 9324
   grep '/uploads</QueueUrl>' "$work/queues"
   remove_volume
 }

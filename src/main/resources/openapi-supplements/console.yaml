@@ -4,7 +4,7 @@ info:
   version: '1'
   summary: The queues and topics of all APIs with their messages, as the web console shows and changes them.
   description: |
-    These are the requests of the web console at `/console/`. `docs/access-control.md` in the source code says who may
+    These are the requests of the web console at `/console/`. `docs/operations/access-control.md` in the source code says who may
     send them. Looking at messages changes nothing. With `POLYQUEUE_CONSOLE=read-only`, requests that change something
     get status 403.
   license: {name: Apache 2.0, identifier: Apache-2.0}

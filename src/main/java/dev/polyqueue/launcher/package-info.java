@@ -1,6 +1,6 @@
 /**
  * The commands {@code lease}, {@code status} and {@code stop}, which keep servers between test runs. Every test run
- * waits for this code, so it uses only the JDK. {@code docs/decisions.md} explains the design.
+ * waits for this code, so it uses only the JDK. {@code docs/development/decisions.md} explains the design.
  */
 @NullMarked
 package dev.polyqueue.launcher;

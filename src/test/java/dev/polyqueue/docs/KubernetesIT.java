@@ -19,14 +19,14 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the manifests in {@code docs/kubernetes} as far as that is possible without a cluster. */
+/** Tests the manifests in {@code docs/operations/kubernetes} as far as that is possible without a cluster. */
 class KubernetesIT {
 
     private static final String CONTAINER = "/spec/template/spec/containers/0";
 
     @Test
     void theContainerHasOnlySettingsThatExist() throws IOException {
-        String settings = Files.readString(Path.of("docs/configuration.md"));
+        String settings = Files.readString(Path.of("docs/operations/configuration.md"));
 
         assertThat(deployment().at(CONTAINER + "/env"))
                 .isNotEmpty()
@@ -66,7 +66,7 @@ class KubernetesIT {
     }
 
     private static JsonNode manifest(String kind) throws IOException {
-        Iterable<Object> documents = new Yaml().loadAll(Files.readString(Path.of("docs/kubernetes/polyqueue.yml")));
+        Iterable<Object> documents = new Yaml().loadAll(Files.readString(Path.of("docs/operations/kubernetes/polyqueue.yml")));
         Stream<JsonNode> manifests = StreamSupport.stream(documents.spliterator(), false)
                 .map(document -> new JsonMapper().valueToTree((Map<?, ?>) document));
         return manifests

@@ -53,10 +53,10 @@ class PagesIT {
 
     /** Text that the commands of a page must print. */
     private static final Map<String, List<String>> PRINTED = Map.of(
-            "docs/first-message.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
-            "docs/sns.md", List.of("Hello", "its filter policy does not match"),
-            "docs/moving-from-localstack.md", List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
-            "docs/moving-from-elasticmq.md",
+            "docs/guides/first-message.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
+            "docs/guides/sns.md", List.of("Hello", "its filter policy does not match"),
+            "docs/guides/moving-from-localstack.md", List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
+            "docs/guides/moving-from-elasticmq.md",
                     List.of(
                             "\"Body\": \"Hello\"",
                             "/000000000000/from-elasticmq",

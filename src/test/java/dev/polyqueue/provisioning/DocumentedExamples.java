@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** The examples in the documentation. */
 final class DocumentedExamples {
 
-    private static final Path PAGE = Path.of("docs", "queues-from-a-file.md");
+    private static final Path PAGE = Path.of("docs/guides/queue-files.md");
 
     private DocumentedExamples() {}
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An nginx process with the configuration that {@code docs/access-control.md} recommends. */
+/** An nginx process with the configuration that {@code docs/operations/access-control.md} recommends. */
 final class Nginx implements AutoCloseable {
 
     private final Process process;
@@ -27,7 +27,7 @@ final class Nginx implements AutoCloseable {
 
     /** Starts nginx and waits until it listens. Its output goes to {@code target/nginx.log}. */
     Nginx(Path directory, int serverPort) throws IOException {
-        String location = Files.readString(Path.of("docs", "access-control.md"))
+        String location = Files.readString(Path.of("docs/operations/access-control.md"))
                 .split("```nginx\n")[1]
                 .split("```")[0]
                 .replace(":9324", ":" + serverPort);

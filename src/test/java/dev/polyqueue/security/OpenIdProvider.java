@@ -43,11 +43,11 @@ final class OpenIdProvider implements AutoCloseable {
     private final AnnotationConfigServletWebServerApplicationContext context =
             new AnnotationConfigServletWebServerApplicationContext(Beans.class);
 
-    /** What a server needs to offer this provider: the settings in {@code docs/access-control.md}, and another name for a role. */
+    /** What a server needs to offer this provider: the settings in {@code docs/operations/access-control.md}, and another name for a role. */
     Stream<String> settings() {
         String issuer = "http://127.0.0.1:" + context.getWebServer().getPort();
         return Stream.concat(
-                Snippet.of("docs/access-control.md").stream()
+                Snippet.of("docs/operations/access-control.md").stream()
                         .filter(snippet -> snippet.language().equals("properties"))
                         .flatMap(snippet -> snippet.code().lines())
                         .map(line -> line.replace("https://login.example.com/realms/staff", issuer)

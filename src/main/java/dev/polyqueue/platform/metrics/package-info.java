@@ -1,5 +1,5 @@
 /**
- * The metrics for Prometheus; {@code docs/metrics.md} describes each of them.
+ * The metrics for Prometheus; {@code docs/operations/metrics.md} describes each of them.
  *
  * <p>Events are counted in memory as they happen, by {@link dev.polyqueue.platform.metrics.MessageEventCounts}.
  * Messages in queues are counted in the database on demand, at most every few seconds, by

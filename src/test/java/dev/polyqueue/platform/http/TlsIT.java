@@ -157,7 +157,7 @@ class TlsIT {
         String metrics =
                 get(certificate.client(), "https", "/actuator/prometheus").body();
 
-        assertThat(Path.of("docs/grafana/alerts.yaml")).content().contains(name + "source=\"keystore\"}");
+        assertThat(Path.of("docs/operations/grafana/alerts.yaml")).content().contains(name + "source=\"keystore\"}");
         assertThat(metrics.lines().filter(line -> line.startsWith(name) && line.contains("source=\"keystore\"")))
                 .singleElement()
                 .satisfies(line -> assertThat(Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))

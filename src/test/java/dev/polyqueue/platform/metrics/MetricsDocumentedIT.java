@@ -42,7 +42,7 @@ class MetricsDocumentedIT {
     @Test
     void theGrafanaDashboardUsesOnlyExistingMetrics() throws IOException {
         JsonNode dashboard = JsonMapper.shared()
-                .readTree(Path.of("docs/grafana/polyqueue.json").toFile());
+                .readTree(Path.of("docs/operations/grafana/polyqueue.json").toFile());
         Set<String> asked = new TreeSet<>();
         dashboard.findValuesAsString("expr").forEach(expression -> asked.addAll(names(expression)));
 
@@ -57,11 +57,11 @@ class MetricsDocumentedIT {
     @Test
     void alertsUseOnlyExistingMetricsAndTheOperatingPageSaysWhatToDoAboutEach() throws IOException {
         JsonNode rules = new YAMLMapper()
-                .readTree(Path.of("docs/grafana/alerts.yaml").toFile())
+                .readTree(Path.of("docs/operations/grafana/alerts.yaml").toFile())
                 .at("/groups/0/rules");
 
         assertThat(scrape.names()).containsAll(names(String.join(" ", rules.findValuesAsString("expr"))));
-        assertThat(Files.readString(Path.of("docs/operating.md")).lines())
+        assertThat(Files.readString(Path.of("docs/operations/operating.md")).lines())
                 .filteredOn(line -> line.startsWith("### Polyqueue"))
                 .isEqualTo(rules.findValuesAsString("alert").stream()
                         .map(alert -> "### " + alert)
@@ -70,7 +70,7 @@ class MetricsDocumentedIT {
 
     @Test
     void theMetricsPageDescribesExactlyTheExistingMetrics() throws IOException {
-        Set<String> described = names(Files.readString(Path.of("docs/metrics.md")));
+        Set<String> described = names(Files.readString(Path.of("docs/operations/metrics.md")));
         described.removeIf(name -> name.startsWith("jvm_"));
         Set<String> there = new TreeSet<>();
         scrape.names().stream()

@@ -259,7 +259,7 @@ class KeysFileIT {
 
     @Test
     void theDocumentedExampleIsCorrectButForItsMissingFiles() throws IOException {
-        String page = Files.readString(Path.of("docs", "access-control.md"));
+        String page = Files.readString(Path.of("docs/operations/access-control.md"));
         int begin = page.indexOf("```yaml\n") + "```yaml\n".length();
 
         assertThatThrownBy(() -> start(page.substring(begin, page.indexOf("```", begin))))

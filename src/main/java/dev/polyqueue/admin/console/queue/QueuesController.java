@@ -64,7 +64,7 @@ class QueuesController {
     }
 
     /**
-     * Creates a queue. The body has the format of a queue in a queue file ({@code docs/queues-from-a-file.md}), and is
+     * Creates a queue. The body has the format of a queue in a queue file ({@code docs/guides/queue-files.md}), and is
      * checked by the rules of the queue's API.
      *
      * @param api the API of the new queue
@@ -84,7 +84,7 @@ class QueuesController {
 
     /**
      * Changes the attributes and tags of a queue. The body has the format of a queue in a queue file
-     * ({@code docs/queues-from-a-file.md}). Omitted attributes keep their values. Unlike in a file, {@code tags}
+     * ({@code docs/guides/queue-files.md}). Omitted attributes keep their values. Unlike in a file, {@code tags}
      * replaces all existing tags. If any value is invalid, nothing changes.
      *
      * @param attributes as in a queue file, without the name

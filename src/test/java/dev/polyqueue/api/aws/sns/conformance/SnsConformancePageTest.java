@@ -13,7 +13,7 @@ class SnsConformancePageTest {
             "sns",
             "Amazon SNS",
             "9 is what frameworks need, 10 the acceptance checks. Check 10.4 is\n"
-                    + "part of the [fault test](../reliability.md#the-fault-test).",
+                    + "part of the [fault test](../operations/reliability.md#the-fault-test).",
             "dev.polyqueue.api.aws.sns");
 
     @Test

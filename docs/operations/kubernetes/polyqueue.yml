@@ -37,7 +37,7 @@ spec:
       labels:
         app: polyqueue
       annotations:
-        # With keys or logins, Prometheus needs a user: see docs/access-control.md
+        # With keys or logins, Prometheus needs a user: see docs/operations/access-control.md
         prometheus.io/scrape: "true"
         prometheus.io/port: "9324"
         prometheus.io/path: /actuator/prometheus

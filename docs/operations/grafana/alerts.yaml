@@ -1,4 +1,4 @@
-# Prometheus alerting rules. Each alert has a section in docs/operating.md that says what to do.
+# Prometheus alerting rules. Each alert has a section in docs/operations/operating.md that says what to do.
 groups:
   - name: polyqueue
     rules:
