@@ -2,7 +2,7 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.history.History;
-import dev.polyqueue.engine.account.ServerState;
+import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.Set;
@@ -62,7 +62,7 @@ final class Waits implements ServerState {
     @Override
     public void clear() {
         active.forEach(wait -> wait.result.completeExceptionally(
-                InvalidRequest.conflict("The test run that began this check has ended")));
+                InvalidRequestException.conflict("The test run that began this check has ended")));
     }
 
     @Override
