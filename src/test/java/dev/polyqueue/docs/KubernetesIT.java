@@ -66,7 +66,8 @@ class KubernetesIT {
     }
 
     private static JsonNode manifest(String kind) throws IOException {
-        Iterable<Object> documents = new Yaml().loadAll(Files.readString(Path.of("docs/operations/kubernetes/polyqueue.yml")));
+        Iterable<Object> documents =
+                new Yaml().loadAll(Files.readString(Path.of("docs/operations/kubernetes/polyqueue.yml")));
         Stream<JsonNode> manifests = StreamSupport.stream(documents.spliterator(), false)
                 .map(document -> new JsonMapper().valueToTree((Map<?, ?>) document));
         return manifests

@@ -55,7 +55,8 @@ class StandardQueueIT {
 
     private static void leaveDuplicateInAnotherAccount() {
         TestAccount other = TestAccount.shared();
-        String queue = other.sqs.createQueue(create -> create.queueName("orders")).queueUrl();
+        String queue =
+                other.sqs.createQueue(create -> create.queueName("orders")).queueUrl();
         assertThat(other.post("faults", "{\"duplicate\":true}").status()).isEqualTo(201);
         other.send(queue, "one");
         assertThat(other.receive(queue)).isNotEmpty();

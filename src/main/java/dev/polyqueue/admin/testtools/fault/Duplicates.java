@@ -93,7 +93,8 @@ public final class Duplicates implements AccountState {
 
     /** Counts the deliveries that consumers hold and that the store does not know of. */
     long countInFlight(int consumerGroupId) {
-        return addTo(new MessageCounts(0, 0, 0), consumerGroupId, null).inFlight() + countDeletedByDuplicate(consumerGroupId);
+        return addTo(new MessageCounts(0, 0, 0), consumerGroupId, null).inFlight()
+                + countDeletedByDuplicate(consumerGroupId);
     }
 
     /**

@@ -168,6 +168,8 @@ class SnsTopicActions implements TopicActions {
     }
 
     private void edit(Topic topic, Function<LockedTopic, Subscription> edit) {
-        topics.edit(topic.key(), edit).orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
+        if (topics.edit(topic.key(), edit).isEmpty()) {
+            throw SnsError.TOPIC_NOT_FOUND.exception();
+        }
     }
 }
