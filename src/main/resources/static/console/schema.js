@@ -1,4 +1,7 @@
-/** The format of a file of queues, in which the server also takes what is to be created and changed. */
+/**
+ * The JSON schema of queue files, `openapi/queues.schema.json`, from which the console builds its forms. Three phrases
+ * in an attribute's description affect its field: "Cannot be changed", "FIFO only" and "Stored and returned".
+ */
 let schema;
 
 /** @param definition such as `ociConsumerGroup` */
@@ -19,7 +22,7 @@ export function attributeNames(properties) {
 /** Whether an attribute belongs to the creation of a queue only. */
 export const isFixed = (name, { description }) => name === 'FifoQueue' || name === 'compartmentId' || /Cannot be changed/.test(description);
 
-/** Whether few people need it. */
+/** Whether an attribute is rarely needed, so that forms show it apart from the main ones. */
 export const isMinor = ({ type, description }) => /Stored and returned|FIFO only/.test(description) || String(type).includes('object');
 
 /** The APIs have different names for the same thing, and some are misleading. */

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One attempt to get messages for the receivers of a consumer group. The store calls back through this interface: first
  * {@link #request}, and in the end either {@link #claimed} or {@link #failed}.
+ *
+ * <p>This is the receivers' side of a claim. {@code StandardClaim} and {@code FifoClaim} do not implement it: they run
+ * its {@link ClaimRequest} in the database.
  */
 public interface Claim {
 

@@ -57,7 +57,7 @@ public record QueueSettings(
 
     /** How the messages of a consumer group are divided into buckets. Each bucket is claimed separately. */
     public enum Bucketing {
-        /** A single bucket. */
+        /** Neither by priority nor by channel. SQS uses four fixed buckets, which {@code Buckets} describes. */
         NONE,
         /** By priority, from 1 (highest) to 16; a receive takes higher priorities first. */
         PRIORITY,

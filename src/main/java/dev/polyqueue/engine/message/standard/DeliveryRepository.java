@@ -42,8 +42,11 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
- * The statements that change deliveries. Most take one array for each column, so that one execution serves all requests
- * of a batch, for any number of queues. {@link MessageSql} explains the placeholders.
+ * The statements that send, claim and settle the messages of standard queues. Most take one array for each column, so
+ * that one execution serves all requests of a batch, for any number of queues. {@link MessageSql} explains the
+ * placeholders.
+ *
+ * <p>Other repositories write to {@code delivery} too. {@code CONTRIBUTING.md} lists those that a new column affects.
  */
 @Repository
 public class DeliveryRepository {

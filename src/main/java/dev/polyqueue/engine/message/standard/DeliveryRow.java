@@ -28,7 +28,10 @@ public record DeliveryRow(
         byte @Nullable [] attributes,
         byte[] body) {
 
-    /** Maps a row of {@code delivery}. */
+    /**
+     * Maps a row of {@code delivery}. Claims, peeks, redrives and the dead-lettering of MNS share this mapper, so each
+     * of their statements must return every column that it reads.
+     */
     public static DeliveryRow read(ResultSet row, int number) throws SQLException {
         return new DeliveryRow(
                 row.getInt("bucket"),

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The attributes of a queue, in the order of the table in contract section 3.1. A queue always has the attributes with
  * a default value; the others are shown only while they are set.
+ *
+ * <p>A constant with a rule makes requests and queue files accept the attribute. Its value is stored only if
+ * {@link QueueAttributes} also lists it in {@code ECHOED} or converts it to a setting.
  */
 public enum QueueAttribute {
     DELAY_SECONDS("DelaySeconds", Rule.seconds(0, 900), "0"),

@@ -41,8 +41,9 @@ import org.jspecify.annotations.Nullable;
 public final class QueueAttributes {
 
     /**
-     * Attributes that are stored and returned unchanged. The engine uses only the deduplication scope, and only the
-     * value with which the queue was created (contract section 5.10).
+     * Attributes that are stored and returned unchanged. An attribute that is neither listed here nor converted in
+     * {@link #settings} is accepted and then lost. Of this list, the engine uses only the deduplication scope, and only
+     * the value with which the queue was created (contract section 5.10).
      */
     private static final List<QueueAttribute> ECHOED = List.of(
             POLICY,
