@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import shutil
 import sys
 import weakref
 from collections.abc import Callable, Generator, Iterator
@@ -146,7 +147,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
     """Runs before conftest.py and plugins such as pytest-django, which may import the application."""
-    _set_up(early_config, early_config.known_args_namespace)
+    try:
+        _set_up(early_config, early_config.known_args_namespace)
+    except KeyboardInterrupt:  # pytest handles it only once the session has begun, and would print a traceback
+        print(" KeyboardInterrupt ".center(shutil.get_terminal_size().columns, "!"))
+        raise SystemExit(pytest.ExitCode.INTERRUPTED) from None
 
 
 @pytest.hookimpl(specname="pytest_load_initial_conftests")

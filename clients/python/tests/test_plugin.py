@@ -200,6 +200,27 @@ def test_a_start_that_fails_is_quoted_and_not_repeated(project, server_log):
     assert server_log.read_text() == "started\n"
 
 
+@pytest.mark.parametrize("mode", ["session", "test"])
+def test_ctrl_c_during_the_start_interrupts_the_run_and_gives_up_the_start(project, server_log, mode):
+    # The output overflows the pipe, so the signal comes only once the plugin is waiting
+    java = f"#!/bin/sh\nseq 100000; kill -INT $PPID; cat > /dev/null; echo stopped > {server_log}"
+    (server_log.parent / "bin" / "java").write_text(java)
+    project.makeini(f"[pytest]\npolyqueue_account = {mode}")
+    project.makepyfile(ONE_TEST)
+
+    run = subprocess.run(
+        [sys.executable, "-m", "pytest"],
+        capture_output=True,
+        text=True,
+        check=False,
+        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # a background job ignores it
+    )
+
+    assert run.returncode == pytest.ExitCode.INTERRUPTED
+    assert "! KeyboardInterrupt !" in run.stdout and "Traceback" not in run.stderr
+    assert server_log.read_text() == "stopped\n"
+
+
 def test_the_server_stops_when_the_whole_run_is_killed(project, server_log):
     project.makepyfile("import os, signal\ndef test(polyqueue): os.killpg(0, signal.SIGKILL)")
 
