@@ -34,6 +34,8 @@ class ServerProcessIT {
             assertThat(ProcessHandle.of(postgres)).isEmpty();
             assertThat(server.output())
                     .containsSubsequence(
+                            "Started the bundled PostgreSQL",
+                            "Loading the APIs",
                             "Ready in",
                             server.url() + "/console/",
                             "/swagger-ui.html",

@@ -28,6 +28,8 @@ final class EmbeddedDatabase implements DatabaseSource {
         EmbeddedPostgres started = EmbeddedPostgres.start(directory, schema);
         postgres = started;
         log.info("Started the bundled PostgreSQL (process {}, data in {})", started.pid(), started.data());
+        // Spring logs nothing until it is ready, so the wait would look like a problem of the database
+        log.info("Loading the APIs and the console, which can take half a minute on a slow machine");
         return new Database(started.url(), started.username(), started.password());
     }
 
