@@ -109,8 +109,10 @@ final class Lease {
                 System.out.println("Replacing the kept server, which did not grant a lease: " + e);
             }
         }
-        notice("Polyqueue is starting a server, and keeps it for later test runs");
-        slot.clear();
+        synchronized (this) { // an exit waits for this, or it would leave the replaced server half deleted
+            notice("Polyqueue is starting a server, and keeps it for later test runs");
+            slot.clear();
+        }
         try {
             startKeptServer(slot, identity);
             return request(slot);
