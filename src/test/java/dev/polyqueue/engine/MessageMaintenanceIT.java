@@ -2,6 +2,7 @@ package dev.polyqueue.engine;
 
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -16,6 +17,7 @@ import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.util.function.IntSupplier;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -55,16 +57,18 @@ class MessageMaintenanceIT {
         assertThat(rows("fifo_delivery", fifo)).isEqualTo(2);
 
         engine.clock.advance(Duration.ofDays(1).plusSeconds(1));
-        removeAll(maintenance::removeExpired);
+        removeUntil(maintenance::removeExpired, () -> {
+            assertThat(rows("delivery", standard)).isEqualTo(1);
+            assertThat(rows("fifo_delivery", fifo)).isEqualTo(1);
+        });
 
-        assertThat(rows("delivery", standard)).isEqualTo(1);
-        assertThat(rows("fifo_delivery", fifo)).isEqualTo(1);
         assertThat(EngineFixture.bodies(engine.receive(fifo, 10))).containsExactly("young");
         jdbc.update(
                 "UPDATE fifo_deduplication SET expires_at = ? WHERE deduplication = 'd1'",
                 System.currentTimeMillis() - 1_000);
-        removeAll(maintenance::removeExpiredFifoState);
-        assertThat(rows("fifo_deduplication", fifo)).isEqualTo(1);
+        removeUntil(
+                maintenance::removeExpiredFifoState,
+                () -> assertThat(rows("fifo_deduplication", fifo)).isEqualTo(1));
     }
 
     @Test
@@ -78,14 +82,15 @@ class MessageMaintenanceIT {
         assertThat(rows("delivery", purged) + rows("fifo_delivery", deleted)).isEqualTo(2);
 
         jdbc.update("UPDATE discarded_consumer_group SET since = since - 11000");
-        removeAll(maintenance::removeDiscarded);
 
-        assertThat(rows("delivery", purged)).isZero();
-        for (String table : new String[] {"fifo_delivery", "fifo_message_group", "fifo_deduplication"}) {
-            assertThat(rows(table, deleted)).isZero();
-        }
-        assertThat(jdbc.queryForObject("SELECT count(*) FROM discarded_consumer_group", Integer.class))
-                .isZero();
+        removeUntil(maintenance::removeDiscarded, () -> {
+            assertThat(rows("delivery", purged)).isZero();
+            for (String table : new String[] {"fifo_delivery", "fifo_message_group", "fifo_deduplication"}) {
+                assertThat(rows(table, deleted)).isZero();
+            }
+            assertThat(jdbc.queryForObject("SELECT count(*) FROM discarded_consumer_group", Integer.class))
+                    .isZero();
+        });
     }
 
     /** The copies in a snapshot are stored under the ID that the queue had then. */
@@ -104,13 +109,14 @@ class MessageMaintenanceIT {
 
         accounts.delete(original.account());
         jdbc.update("UPDATE discarded_consumer_group SET since = since - 11000");
-        removeAll(maintenance::removeDiscarded);
 
-        for (String table : new String[] {"delivery", "active_consumer_group"}) {
-            assertThat(jdbc.queryForList(
-                            "SELECT 1 FROM " + table + " WHERE queue_id IN (?, ?)", original.id(), restored.id()))
-                    .isEmpty();
-        }
+        removeUntil(maintenance::removeDiscarded, () -> {
+            for (String table : new String[] {"delivery", "active_consumer_group"}) {
+                assertThat(jdbc.queryForList(
+                                "SELECT 1 FROM " + table + " WHERE queue_id IN (?, ?)", original.id(), restored.id()))
+                        .isEmpty();
+            }
+        });
     }
 
     @Test
@@ -123,8 +129,9 @@ class MessageMaintenanceIT {
         jdbc.update(
                 "DELETE FROM delivery WHERE id = (SELECT min(id) FROM delivery WHERE consumer_group_id = ?)",
                 group(queue));
-        removeAll(maintenance::removeOldMoves);
-        assertThat(rows("moved_delivery", queue)).isEqualTo(1);
+        removeUntil(
+                maintenance::removeOldMoves,
+                () -> assertThat(rows("moved_delivery", queue)).isEqualTo(1));
     }
 
     @Test
@@ -140,14 +147,25 @@ class MessageMaintenanceIT {
                 new Receive(both, both.consumerGroup("second").orElseThrow(), 1, 30_000, 0, () -> true, null)));
         second.forEach(delivery -> engine.delete(both, delivery.receipt(), ReceiptRule.ANY));
 
-        removeAll(maintenance::removeSettledPayloads);
+        String payloads = "SELECT count(*) FROM payload WHERE queue_id = ?";
+        removeUntil(
+                maintenance::removeSettledPayloads,
+                () -> assertThat(jdbc.queryForObject(payloads, Integer.class, both.id()))
+                        .isEqualTo(1));
+    }
 
-        assertThat(jdbc.queryForObject("SELECT count(*) FROM payload WHERE queue_id = ?", Integer.class, both.id()))
-                .isEqualTo(1);
+    /**
+     * A sweep can find nothing although work is left: it skips the rows that the server's own jobs have locked, and some
+     * sweeps take turns among all queues, including those of earlier tests.
+     */
+    private static void removeUntil(IntSupplier sweep, ThrowingRunnable assertion) {
+        await().pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(() -> {
+            removeAll(sweep);
+            assertion.run();
+        });
     }
 
     private static void removeAll(IntSupplier sweep) {
-
         for (int idle = 0; idle < 2; ) {
             idle = sweep.getAsInt() == 0 ? idle + 1 : 0;
         }

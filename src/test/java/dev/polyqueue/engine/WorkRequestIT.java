@@ -25,6 +25,9 @@ class WorkRequestIT {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
+    /** Before the work requests of other tests, but too recent for the server's own job to remove anything. */
+    private static final long RECENTLY = System.currentTimeMillis() - WorkRequest.TOKEN_RETENTION.toMillis() / 2;
+
     private final WorkRequestService store = TestServer.shared().bean(WorkRequestService.class);
     private final int number = NUMBER.incrementAndGet();
     private final String owner = "owner-" + number;
@@ -39,8 +42,8 @@ class WorkRequestIT {
                 owner,
                 Map.of("colour", "réd\n"),
                 retry("t"),
-                5_000,
-                9_000);
+                RECENTLY + 5_000,
+                RECENTLY + 9_000);
         assertThat(store.add(request)).isTrue();
 
         assertThat(store.find(Provider.ALIBABA, request.id())).contains(request);
@@ -52,11 +55,11 @@ class WorkRequestIT {
 
     @Test
     void aRetryTokenIsAcceptedOnce() {
-        assertThat(store.add(request("a", retry("t"), 1_000))).isTrue();
-        assertThat(store.add(request("b", retry("t"), 1_000))).isFalse();
-        assertThat(store.add(request("c", retry("other"), 1_000))).isTrue();
-        assertThat(store.add(request("d", null, 1_000))).isTrue();
-        assertThat(store.add(request("e", null, 1_000))).isTrue();
+        assertThat(store.add(request("a", retry("t"), RECENTLY + 1_000))).isTrue();
+        assertThat(store.add(request("b", retry("t"), RECENTLY + 1_000))).isFalse();
+        assertThat(store.add(request("c", retry("other"), RECENTLY + 1_000))).isTrue();
+        assertThat(store.add(request("d", null, RECENTLY + 1_000))).isTrue();
+        assertThat(store.add(request("e", null, RECENTLY + 1_000))).isTrue();
 
         assertThat(store.find(Provider.OCI, id("b"))).isEmpty();
     }
@@ -64,15 +67,16 @@ class WorkRequestIT {
     @Test
     void aRetryTokenIsAcceptedOnceFromConcurrentRequests() {
         List<CompletableFuture<Boolean>> added = IntStream.range(0, 8)
-                .mapToObj(i -> CompletableFuture.supplyAsync(() -> store.add(request("n" + i, retry("t"), 1_000))))
+                .mapToObj(i ->
+                        CompletableFuture.supplyAsync(() -> store.add(request("n" + i, retry("t"), RECENTLY + 1_000))))
                 .toList();
         assertThat(added).extracting(CompletableFuture::join).containsOnlyOnce(true);
     }
 
     @Test
     void aSpentRetryTokenCannotBeUsedAgain() {
-        store.add(request("a", retry("t"), 1_000));
-        store.add(request("b", null, 1_000));
+        store.add(request("a", retry("t"), RECENTLY + 1_000));
+        store.add(request("b", null, RECENTLY + 1_000));
 
         store.invalidateToken(Provider.OCI, id("a"));
         store.invalidateToken(Provider.OCI, id("b"));
@@ -80,15 +84,19 @@ class WorkRequestIT {
         assertThat(store.findByToken(Provider.OCI, owner, "t").orElseThrow().retry())
                 .isEqualTo(new Retry(owner, "t", Retry.INVALIDATED));
         assertThat(store.find(Provider.OCI, id("b")).orElseThrow().retry()).isNull();
-        assertThat(store.add(request("c", retry("t"), 1_000))).isFalse();
+        assertThat(store.add(request("c", retry("t"), RECENTLY + 1_000))).isFalse();
     }
 
     @Test
     void workRequestsAreListedInPagesNewestFirst() {
         for (String name : List.of("a", "b", "c", "d", "e")) {
-            store.add(request(name, null, name.equals("e") ? 9_000 : 7_000)); // all but one are of the same age
+            store.add(request(
+                    name,
+                    null,
+                    name.equals("e") ? RECENTLY + 9_000 : RECENTLY + 7_000)); // all but one are of the same age
         }
-        store.add(new WorkRequest(id("x"), Provider.OCI, "1", "PAINT", "another", Map.of(), null, 8_000, 8_000));
+        store.add(new WorkRequest(
+                id("x"), Provider.OCI, "1", "PAINT", "another", Map.of(), null, RECENTLY + 8_000, RECENTLY + 8_000));
 
         List<String> seen = new ArrayList<>();
         Position after = null;
@@ -114,17 +122,17 @@ class WorkRequestIT {
     void retryTokensAreRemovedBeforeTheirWorkRequests() {
         TestServer server = SharedServer.EXCLUSIVE.get();
         WorkRequestService own = server.bean(WorkRequestService.class);
-        own.add(request("old", retry("old"), 1_000));
-        own.add(request("middle", retry("middle"), 2_000));
-        own.add(request("new", retry("new"), 3_000));
+        own.add(request("old", retry("old"), RECENTLY + 1_000));
+        own.add(request("middle", retry("middle"), RECENTLY + 2_000));
+        own.add(request("new", retry("new"), RECENTLY + 3_000));
 
-        assertThat(own.deleteOlderThan(3_000, 2_000)).isEqualTo(3);
+        assertThat(own.deleteOlderThan(RECENTLY + 3_000, RECENTLY + 2_000)).isEqualTo(3);
 
         assertThat(own.find(Provider.OCI, id("old"))).isEmpty();
         assertThat(own.find(Provider.OCI, id("middle")).orElseThrow().retry()).isNull();
         assertThat(own.findByToken(Provider.OCI, owner, "middle")).isEmpty();
         assertThat(own.findByToken(Provider.OCI, owner, "new")).isPresent();
-        assertThat(own.deleteOlderThan(3_000, 2_000)).isZero();
+        assertThat(own.deleteOlderThan(RECENTLY + 3_000, RECENTLY + 2_000)).isZero();
     }
 
     private WorkRequest request(String name, @Nullable Retry retry, long acceptedAt) {

@@ -172,7 +172,7 @@ class UnwritableDatabaseIT {
     private void assertRecovers() {
         await("readiness").atMost(PATIENCE).until(server::ready);
         await("success of sends").atMost(PATIENCE).until(this::sends);
-        assertThat(output()).contains("The database works again");
+        await().untilAsserted(() -> assertThat(output()).contains("The database works again"));
     }
 
     private boolean sends() {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -34,6 +35,12 @@ public final class ServerProcess implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final AtomicInteger NUMBERS = new AtomicInteger();
     private static final Duration MAX_START = Duration.ofMinutes(4);
+    private static final int FIRST_PORT = 20_000;
+    private static final int PORT_COUNT = 10_000;
+
+    /** Starts anywhere, so that two test runs on one machine are unlikely to meet. */
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_COUNT));
 
     private final Path dataDirectory;
     private final int port;
@@ -315,13 +322,20 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Returns a port that is currently free. */
+    /**
+     * Returns a free port that no other test gets. It is below the range from which operating systems assign ports,
+     * because a server binds it only many seconds later.
+     */
     public static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        for (int attempt = 0; attempt < PORT_COUNT; attempt++) {
+            int port = FIRST_PORT + NEXT_PORT.getAndIncrement() % PORT_COUNT;
+            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (IOException inUse) {
+                // try the next one
+            }
         }
+        throw new IllegalStateException("No port is free");
     }
 
     private static List<String> command(List<String> program) {

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Long polls. The tests move the clock and count the requests that wait. */
+/**
+ * Long polls. The tests move the clock and count the requests that wait. A wait also ends in real time while the clock
+ * is frozen, so all waits are long.
+ */
 @Contract("3.5")
 @UsesExclusiveServer
 class LongPollIT {
@@ -41,8 +44,8 @@ class LongPollIT {
     @Test
     @Contract({"3.5", "A22"})
     void aLongPollWithoutMessagesEndsAfterItsWaitSeconds() throws Exception {
-        CompletableFuture<Answer> poll = poll("?waitseconds=2");
-        mns.pass(Duration.ofMillis(1_999));
+        CompletableFuture<Answer> poll = poll("?waitseconds=28");
+        mns.pass(Duration.ofMillis(27_999));
         assertThat(poll).isNotDone();
         assertThat(waiting()).isOne();
 
@@ -64,9 +67,9 @@ class LongPollIT {
     @Test
     @Contract({"3.5", "2.1", "A24"})
     void receivesWaitForThePollingWaitSecondsOfTheQueueByDefault() throws Exception {
-        http.put(queue.path() + "?metaoverride=true", "<Queue><PollingWaitSeconds>2</PollingWaitSeconds></Queue>");
+        http.put(queue.path() + "?metaoverride=true", "<Queue><PollingWaitSeconds>28</PollingWaitSeconds></Queue>");
         CompletableFuture<Answer> poll = poll("");
-        mns.pass(Duration.ofMillis(1_999));
+        mns.pass(Duration.ofMillis(27_999));
         assertThat(waiting()).isOne();
         mns.pass(Duration.ofMillis(1));
         ended(poll).refused(404, "MessageNotExist");

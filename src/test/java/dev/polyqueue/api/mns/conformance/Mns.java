@@ -8,6 +8,7 @@ import com.aliyun.mns.client.MNSClientBuilder;
 import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.common.http.ClientConfiguration;
 import com.aliyun.mns.model.QueueMeta;
+import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
@@ -47,7 +48,7 @@ public final class Mns {
 
     /** On the test's own server, whose clock this stops. */
     public static Mns frozen(TestServer server) {
-        server.bean(Clocks.class).freeze(ACCOUNT);
+        server.bean(Clocks.class).freeze(account(server));
         return new Mns(server);
     }
 
@@ -114,12 +115,17 @@ public final class Mns {
 
     /** Moves the server's clock forward. */
     public void pass(Duration time) {
-        server.bean(Clocks.class).advance(ACCOUNT, time);
+        server.bean(Clocks.class).advance(account(server), time);
     }
 
     /** The server's time in milliseconds. */
     public long now() {
-        return server.bean(Clocks.class).now(ACCOUNT);
+        return server.bean(Clocks.class).now(account(server));
+    }
+
+    /** {@link #ACCOUNT}, unless the server's settings name another. */
+    private static String account(TestServer server) {
+        return server.bean(MnsSettings.class).account();
     }
 
     private static final class Shared {

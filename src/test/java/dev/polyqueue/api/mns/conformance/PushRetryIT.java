@@ -48,6 +48,7 @@ class PushRetryIT {
 
     @AfterEach
     void close() {
+        topic.sdk().delete(); // its retries would reach the next receiver that gets the same port
         receiver.close();
     }
 

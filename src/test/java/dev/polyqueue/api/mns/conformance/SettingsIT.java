@@ -3,7 +3,6 @@ package dev.polyqueue.api.mns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.conformance.Http.Answer;
-import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -78,7 +77,7 @@ class SettingsIT {
         queue.sdk().changeMessageVisibilityTimeout(old, 60);
         queue.delete(old);
         queue.assertInvalid(now);
-        mns.server().bean(Clocks.class).advance("42", Duration.ofSeconds(30));
+        mns.pass(Duration.ofSeconds(30));
         queue.assertInvalid(other);
         queue.delete(otherNow);
     }

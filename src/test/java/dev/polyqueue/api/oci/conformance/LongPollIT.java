@@ -159,7 +159,7 @@ class LongPollIT {
         oci.remove(queue);
 
         assertThat(poll)
-                .failsWithin(Duration.ofSeconds(5))
+                .failsWithin(Duration.ofSeconds(15))
                 .withThrowableThat()
                 .withMessageContaining("NotAuthorizedOrNotFound");
     }
@@ -175,6 +175,6 @@ class LongPollIT {
 
     private static void awaitWaiting(int count) {
         Receivers receivers = oci.server().bean(Receivers.class);
-        await().atMost(Duration.ofSeconds(10)).until(() -> receivers.waiting() == count);
+        await().until(() -> receivers.waiting() == count);
     }
 }

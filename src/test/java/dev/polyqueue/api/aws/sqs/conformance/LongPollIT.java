@@ -155,7 +155,7 @@ class LongPollIT {
         sqs.client.deleteQueue(request -> request.queueUrl(queue));
 
         assertThat(poll)
-                .failsWithin(Duration.ofSeconds(5))
+                .failsWithin(Duration.ofSeconds(15))
                 .withThrowableThat()
                 .withMessageContaining("The specified queue does not exist");
     }
@@ -176,7 +176,9 @@ class LongPollIT {
 
         Message message = poll(queue, 20).get(15, TimeUnit.SECONDS).get(0);
         assertThat(message.attributesAsStrings()).containsEntry("ApproximateReceiveCount", "1");
-        awaitWaiting(0);
+        await("the end of the abandoned poll before its wait time is over")
+                .atMost(Duration.ofSeconds(10))
+                .until(() -> sqs.server.bean(Receivers.class).waiting() == 0);
     }
 
     @Test
@@ -224,6 +226,6 @@ class LongPollIT {
 
     private static void awaitWaiting(int count) {
         Receivers receivers = sqs.server.bean(Receivers.class);
-        await().atMost(Duration.ofSeconds(10)).until(() -> receivers.waiting() == count);
+        await().until(() -> receivers.waiting() == count);
     }
 }
