@@ -78,7 +78,7 @@ public final class Usage {
                 .flatMap(SettingsRecord::settings)
                 .map(Usage::line)
                 .collect(Collectors.joining(
-                        "", MAIN, "\ndocs/configuration.md describes each setting and its valid values.\n"));
+                        "", MAIN, "\ndocs/operations/configuration.md describes each setting and its valid values.\n"));
     }
 
     private static String line(KnownSetting setting) {

@@ -32,7 +32,7 @@ import org.springframework.util.unit.DataSize;
  */
 final class ConfigurationPage {
 
-    private static final Path FILE = Path.of("docs/operations/configuration.md");
+    static final Path FILE = Path.of("docs/operations/configuration.md");
     private static final String BEGIN = "<!-- settings: written by ConfigurationPageTest, do not edit -->";
     private static final String END = "<!-- end of the settings -->";
 

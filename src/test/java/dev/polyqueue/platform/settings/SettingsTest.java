@@ -316,6 +316,7 @@ class SettingsTest {
         String text = Usage.text(PolyqueueApplication.class);
         assertThat(text).contains("POLYQUEUE_SQS_IN_FLIGHT_LIMIT            120000", "POLYQUEUE_OCI_KEYS_0_ID");
         assertThat(text).contains("--polyqueue.queues=", "--polyqueue.keys-file=", "--polyqueue.ephemeral=");
+        assertThat(text).contains(ConfigurationPage.FILE.toString());
         assertThat(all()).allSatisfy(known -> assertThat(known.variables()).anyMatch(text::contains));
         assertThat(text.lines().map(String::strip).filter(line -> line.startsWith("--polyqueue")))
                 .hasSizeGreaterThan(2)

@@ -66,8 +66,8 @@ final class MessageExport implements Supplier<CompletableFuture<Optional<byte[]>
     private Optional<byte[]> failure(Throwable outage) {
         log.debug("An export has failed", outage);
         finished = true;
-        String line = JSON.writeValueAsString(Map.of(
-                "error", "This file is incomplete, because the database did not respond. MessageExport it again"));
+        String line = JSON.writeValueAsString(
+                Map.of("error", "This file is incomplete, because the database did not respond. Export it again"));
         return Optional.of((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

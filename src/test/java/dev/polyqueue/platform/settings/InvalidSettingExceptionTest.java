@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-class BadSettingTest {
+class InvalidSettingExceptionTest {
 
     @Test
     void errorsNameTheInvalidSettingAndItsValue() {
