@@ -20,6 +20,13 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
     @Nullable
     Object plain();
 
+    /** Whether this is {@code ""}, which removes an attribute. */
+    default boolean isEmptyText() {
+        return this instanceof Scalar scalar
+                && scalar.type() == Type.TEXT
+                && scalar.text().isEmpty();
+    }
+
     /** The type of a scalar. */
     enum Type {
         TEXT,

@@ -98,6 +98,11 @@ class SubscriptionDeadLettersIT {
             assertThat(setPolicy(tools, "{\"Enabled\":false}").status()).isEqualTo(204);
             assertThat(tools.get("topics/news?api=MNS").at("/subscriptions/0").has("deadLetterQueue"))
                     .isFalse();
+            assertThat(setPolicy(tools, "{\"DeadLetterTargetQueue\":\"dead\"}").status())
+                    .isEqualTo(204);
+            assertThat(setPolicy(tools, "null").status()).isEqualTo(204);
+            assertThat(tools.get("topics/news?api=MNS").at("/subscriptions/0").has("deadLetterQueue"))
+                    .isFalse();
 
             assertThat(tools.post("snapshots/before/restore", "").status()).isBetween(200, 299);
 

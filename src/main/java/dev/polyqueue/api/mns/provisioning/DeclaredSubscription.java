@@ -124,6 +124,9 @@ record DeclaredSubscription(
         if (value == null) {
             return null;
         }
+        if (value.isEmptyText()) {
+            return new SubscriptionDlqPolicy(null);
+        }
         int before = problems.count();
         Map<String, String> members =
                 new Section(value, "the DlqPolicy of a subscription", SubscriptionDlqPolicy.MEMBERS, problems).texts();

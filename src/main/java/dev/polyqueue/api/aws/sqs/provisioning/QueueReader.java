@@ -179,9 +179,7 @@ final class QueueReader {
     }
 
     private @Nullable String redrivePolicy(Value value) {
-        if (value instanceof Value.Scalar scalar
-                && scalar.type() == Value.Type.TEXT
-                && scalar.text().isEmpty()) {
+        if (value.isEmptyText()) {
             return ""; // removes the policy
         }
         Section redrive = new Section(value, DEAD_LETTER_QUEUE, List.of(NAME, MAX_RECEIVE_COUNT), problems);
