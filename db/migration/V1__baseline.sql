@@ -227,10 +227,10 @@ CREATE TABLE snapshot (
 -- A single row. Each server takes a number from it when it starts. A promoted standby may have missed the latest of
 -- these updates, so the numbers skip ahead after each start of PostgreSQL.
 CREATE TABLE cluster (
-    id             integer     PRIMARY KEY CHECK (id = 1),
-    next_node      integer     NOT NULL,            -- the number for the next server that starts
-    server_started timestamptz,                     -- when PostgreSQL started
-    receipt_secret bytea       NOT NULL             -- authenticates receipt handles
+    id                  integer     PRIMARY KEY CHECK (id = 1),
+    last_server_number  integer     NOT NULL,       -- the number of the server that started last
+    database_started_at timestamptz,                -- when PostgreSQL started
+    receipt_secret      bytea       NOT NULL        -- authenticates receipt handles
 );
 
 -- Secrets that are generated once and then used by all servers, such as the key that signs pushes.

@@ -20,7 +20,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 class ClusterRowIT {
 
     @Test
-    void nodeNumbersAreNotReusedAfterAFailover() throws SQLException {
+    void serverNumbersAreNotReusedAfterAFailover() throws SQLException {
         try (Connection connection = TestServer.shared().database().connect()) {
             connection.setAutoCommit(false);
             SingleConnectionDataSource database = new SingleConnectionDataSource(connection, true);
@@ -29,7 +29,8 @@ class ClusterRowIT {
                     .isEqualTo(known + 1);
 
             JdbcClient.create(database)
-                    .sql("UPDATE cluster SET next_node = ?, server_started = server_started - interval '1 day'")
+                    .sql("UPDATE cluster SET last_server_number = ?,"
+                            + " database_started_at = database_started_at - interval '1 day'")
                     .param(known)
                     .update();
 
