@@ -36,7 +36,7 @@ export class AccountSelector extends Component {
     }
   }
 
-  /** Stays on the screen unless that shows a queue or topic of another account. */
+  /** Keeps the current screen, unless it shows a queue or topic of another account. */
   choose = event => {
     const account = event.target.value;
     const { queue, topic, screen } = this.props.route;

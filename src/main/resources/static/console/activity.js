@@ -7,13 +7,13 @@ import { filter } from './route.js';
 
 const { button, div, h2, p, section, small, table, tbody, td, th, thead, tr } = tags;
 
-/** The least number of seconds that a chart spans. */
+/** The minimum time span of a chart, in seconds. */
 const MIN_SECONDS = 10;
 
 /** @typedef {{ activity?: Schemas['Activity'] }} ActivityState */
 
 /**
- * What happens in a queue: the curves of its latest activity or of the last hour, and who waits for messages.
+ * Shows a queue's traffic charts, for its latest activity or the last hour, and its waiting consumers.
  *
  * @extends {Component<Pick<QueueProps, 'api' | 'queue' | 'route'>, ActivityState>}
  */

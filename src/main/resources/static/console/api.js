@@ -1,11 +1,11 @@
 import { logIn, sessionHeaders } from './session.js';
 
-/** The server's own API, which `openapi/console.yaml` describes. An address with a password in it cannot be the base of a request. */
+/** The base URL of `openapi/console.yaml`. Built from the origin, because `fetch` refuses URLs with a password. */
 const BASE = new URL('../_polyqueue', location.origin + location.pathname).href;
 const INTERVAL = 2000;
 
 /**
- * What the server allows, and the user who is logged in, if any. Known before anything is shown.
+ * The enabled features and the logged-in user, if any. Loaded before the first render.
  *
  * @type {Schemas['About']}
  */
@@ -95,13 +95,13 @@ export class QueueApi {
     return this.request('GET', path, parameters);
   }
 
-  /** The address of what a browser can download. */
+  /** Returns a download URL. */
   link(path, parameters) {
     return url(this.path + path, { ...this.parameters, ...parameters });
   }
 }
 
-/** Runs a task now and again, by default every two seconds, but not while nobody sees the page. */
+/** Repeats a task, by default every two seconds, while the page is visible. */
 export class Live {
   #task;
   #interval;

@@ -7,7 +7,7 @@ import { isMinor, labelOf, unit } from './schema.js';
 
 const { button, datalist, details, div, input, label, li, option, select, small, span, summary, textarea, ul } = tags;
 
-/** Their descriptions are true only for files. */
+/** Attributes whose schema descriptions apply only to queue files. */
 const NO_HINT = ['tags', 'freeformTags', 'compartmentId'];
 const DEAD_LETTERS = ['deadLetterQueue', 'DlqPolicy'];
 const MAIN = [...DEAD_LETTERS, 'FilterPolicy'];
@@ -117,7 +117,7 @@ function isUsual(value, usual) {
   return value === undefined || String(value) === String(usual) || typeof value === 'object' && Object.keys(value).length === 0;
 }
 
-/** What people need to know to fill in a field. */
+/** Returns the help text of a field. */
 function hint(name, { description = '', minimum, maximum }, value) {
   const measured = value > 0 && /^\d+$/.test(value) && (unit(name) === 'seconds' && value >= 60 ? `${period(value)}. `
     : unit(name) === 'bytes' ? `${size(value)}. ` : '');
@@ -130,7 +130,7 @@ function texts(values) {
     [name, name === 'capabilities' ? value.split(', ').filter(Boolean) : /^(True|False)$/.test(value) ? value.toLowerCase() : value]));
 }
 
-/** A value as the server takes it. What is no number is sent as it is, so that the server says what is wrong. */
+/** Converts a form value for the request. An invalid number is sent unchanged, so that the server explains the error. */
 function sent(name, value, { type }) {
   if (name === 'capabilities') {
     return value.map(each => ({ type: each }));
@@ -147,7 +147,7 @@ function sent(name, value, { type }) {
 /** @typedef {{ rows: string[][] }} TagRowsState */
 
 /**
- * Texts by name, with an empty row for another one.
+ * Edits name-value pairs, and always offers an empty row for a new one.
  *
  * @extends {Component<{ value?: Record<string, string>, what?: string, set: (value: Record<string, string>) => void }, TagRowsState>}
  */

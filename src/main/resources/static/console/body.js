@@ -55,7 +55,7 @@ function revealMatch(text) {
 }
 
 /**
- * What a body is and how to show it.
+ * Detects the format of a message body.
  *
  * @param isBinary whether it is Base64 because it is no text
  * @returns {{ kind: string, format?: (searched?: string) => import('./preact.module.js').ComponentChildren }} its kind and, if
@@ -147,7 +147,7 @@ export function fromBase64(text) {
   return Uint8Array.from(atob(text), character => character.charCodeAt(0));
 }
 
-/** Undefined if the bytes are no printable text. */
+/** Decodes bytes as text. Returns undefined if they are not printable. */
 function decode(bytes) {
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);

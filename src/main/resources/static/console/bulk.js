@@ -6,7 +6,7 @@ import { count, messages } from './format.js';
 
 const { button, dialog, div, form, h2, input, label, p, progress, span } = tags;
 
-/** What can be done with several messages, and what that means for one or many of them. */
+/** The bulk actions, with their texts for one message and for several. */
 const ACTIONS = {
   delete: { name: 'Delete', done: 'Deleted', doing: 'Deleting', isDangerous: true, meaning: () => 'This cannot be undone.' },
   release: { name: 'Release', done: 'Released', doing: 'Releasing',
@@ -19,7 +19,7 @@ const meaning = (action, number) => ACTIONS[action].meaning(number === 1 ? 'it' 
 
 export const actionName = action => ACTIONS[action].name;
 
-/** Says what became of messages. */
+/** Describes the result of a bulk action. */
 export function outcome(action, { done, changed, withoutSource }) {
   return [
     `${ACTIONS[action].done} ${messages(done)}.`,
@@ -35,8 +35,8 @@ export const redriveQuestion = ({ sources }, number) =>
 /**
  * Asks, and then changes messages as they are shown: those that have changed since are left alone.
  *
- * @param done gets what became of them, in words
- * @param question other texts to ask with
+ * @param done receives a description of the result
+ * @param question overrides the texts of the confirmation dialog
  */
 export function act(api, group, action, keys, done, question) {
   const { name, isDangerous } = ACTIONS[action];
@@ -147,7 +147,7 @@ class AllQuestion extends Component {
 /** @typedef {{ isHidden?: boolean }} TaskNoticeState */
 
 /**
- * The progress of what is done in the background, and its end.
+ * Shows the progress and the result of a background task.
  *
  * @extends {Component<Pick<QueueProps, 'api' | 'refresh'> & { task: Schemas['TaskView'] }, TaskNoticeState>}
  */

@@ -8,7 +8,7 @@ import { criteria, described } from './search.js';
 
 const { a, button, datalist, div, form, h2, input, label, option, p, section, span, table, tbody, td, th, thead, tr } = tags;
 
-/** More different values than that are no causes. */
+/** An attribute with more distinct values than this does not describe a cause. */
 const MAX_KINDS = 2000;
 const MAX_SHOWN = 200;
 

@@ -7,7 +7,7 @@ import { excerpt } from './text.js';
 const { button, details, div, input, label, p, summary, td, th } = tags;
 
 const MAX_COLUMNS = 6;
-/** How many characters all columns together have room for. */
+/** The total width of all columns, in characters. */
 const MAX_CHARACTERS = 90;
 const MAX_SUGGESTED = 30;
 const LEAVING = ['pointerdown', 'focusin'];
@@ -87,7 +87,7 @@ export class ColumnChooser extends Component {
     this.menu.current.open &&= this.menu.current.contains(target);
   };
 
-  /** What is offered stays as it is while the menu is open, whatever happens to the list. */
+  /** Keeps the suggestions fixed while the menu is open, even if the list changes. */
   toggled = event => {
     const { filters, bodies } = this.props;
     this.setState({ offered: event.currentTarget.open ? [...new Set([...columnsOf(filters), ...suggestions(bodies)])].slice(0, MAX_SUGGESTED) : undefined });

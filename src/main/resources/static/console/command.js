@@ -1,7 +1,7 @@
 const SERVER = new URL('..', location.origin + location.pathname).href.replace(/\/$/, '');
 
 /**
- * What clients name a queue by.
+ * Returns the identifier by which clients address a queue.
  *
  * @param {Queue} queue
  */

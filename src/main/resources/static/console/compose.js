@@ -8,13 +8,13 @@ import { address, IMPORT } from './route.js';
 
 const { a, article, button, div, fieldset, form, h2, header, input, label, legend, option, p, select, small, span, textarea } = tags;
 
-/** What a message can have besides body and attributes, as the server names it. */
+/** The optional message fields besides body and attributes, by their names in requests. */
 const FIELDS = {
   messageGroup: ['Message group', 'text'], deduplicationId: ['Deduplication ID', 'text'], channel: ['Channel', 'text'],
   priority: ['Priority, 1 to 16', 'number'], delay: ['Delay in seconds', 'number'],
 };
 
-/** What became of the message that was edited. */
+/** The texts for the outcome of replacing the original message. */
 const ORIGINALS = {
   deleted: 'The original was deleted.',
   changed: 'Somebody has received the original meanwhile, so it was not deleted.',
@@ -148,7 +148,7 @@ export class ComposePanel extends Component {
             sent.key && a({ href: address({ queue: sent.source, message: sent.key }) }, 'Show it')))));
   }
 
-  /** Where a message goes that was edited, and what becomes of the original. */
+  /** Lets the user choose the destination of an edited message, and whether to delete the original. */
   destination() {
     const { original, toSource, replaces, isReplaced } = this.state;
     const { name } = this.props.queue;
@@ -194,7 +194,7 @@ function newId() {
   return Array.from(crypto.getRandomValues(new Uint8Array(12)), byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** Says what a body is, so that nobody sends JSON with a mistake. */
+/** Names the format of a body, so that the user notices invalid JSON before sending it. */
 function description(body) {
   const { kind } = content(body);
   const isBroken = kind === 'Text' && /^\s*[{[]/.test(body);

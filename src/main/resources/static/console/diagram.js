@@ -210,7 +210,7 @@ function merged(edges) {
   return [...byEnds.values()];
 }
 
-/** An edge for those who cannot see it. */
+/** Describes an edge for screen readers. */
 function described({ kind, label }, target) {
   return `${kind === 'deadLetters' ? 'Dead letters' : 'Messages'} go to ${target.name}${label && ` (${label})`}.`;
 }

@@ -17,7 +17,7 @@ export const tags = new Proxy({}, {
 
 /** Control characters, spaces without width, and what changes the direction of the text that follows. */
 const INVISIBLE = /([\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u200b\u202a-\u202e\u2066-\u2069\ufeff])/g;
-/** More of them are not marked, which needs an element each. */
+/** The maximum number of marked characters, since each needs an element. */
 const MAX_MARKED = 1000;
 
 function shown(child) {
@@ -38,7 +38,7 @@ export function mark(state) {
   return span({ class: `mark ${state}`, 'aria-hidden': 'true' });
 }
 
-/** The shape with its name for those who cannot see it. */
+/** A state's mark, with its name for screen readers. */
 export function named(state, name) {
   return span({ title: name }, mark(state), span({ class: 'unseen' }, name));
 }
@@ -91,7 +91,7 @@ export class SearchField extends Component {
   }
 }
 
-/** The heading of a column that needs none for those who see it. */
+/** A column heading that only screen readers get. */
 export function unseenHead(name, kind = '') {
   return th({ class: kind }, span({ class: 'unseen' }, name));
 }

@@ -46,7 +46,7 @@ export function keyOf({ number, event, request, messageId }) {
 }
 
 /**
- * What has happened, with its mark.
+ * Shows the name and the mark of an event.
  *
  * @param {Schemas['EventView']} event
  */
@@ -57,7 +57,7 @@ export function eventName({ type, receiveCount, attempt }) {
 }
 
 /**
- * Where it has happened.
+ * Names the queue or topic of an entry, with its consumer group or subscription.
  *
  * @param {Schemas['EventView'] | Schemas['RequestView']} source
  */
@@ -66,7 +66,7 @@ export function sourceName(source) {
   return [source.queue ?? source.topic, part && span({ class: 'note' }, ` › ${part}`)];
 }
 
-/** What OCI Queue calls the consumer group that every queue has, unless its owner has named it. */
+/** OCI Queue's default name for the primary consumer group. */
 const PRIMARY = 'Primary Consumer Group';
 
 /** @param {Schemas['RequestView']} request */
@@ -75,7 +75,7 @@ export function isEmptyReceive({ outcome, entries }) {
 }
 
 /**
- * How a request has ended.
+ * Shows the outcome of a request.
  *
  * @param {Schemas['RequestView']} request
  */
@@ -94,7 +94,7 @@ export function result(request) {
 }
 
 /**
- * The address of all that has happened to the message of an event, with that event open.
+ * Returns the address of a message's history, with the given event open.
  *
  * @param {Entry} entry
  */
@@ -102,7 +102,7 @@ export function addressInTail(entry) {
   return address({ screen: 'tail', filters: { value: entry.messageId, event: keyOf(entry) } });
 }
 
-/** Says how to get a history. */
+/** Explains how to turn on the message history. */
 export function howToRemember() {
   return p('The server remembers messages and requests only while its test tools are on. To turn them on, set ', code('POLYQUEUE_TEST_TOOLS=true'), '.');
 }

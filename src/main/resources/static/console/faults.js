@@ -6,7 +6,7 @@ import { count } from './format.js';
 
 const { button, code, datalist, h2, input, label, option, p, section, select, table, tbody, td, th, thead, tr } = tags;
 
-/** What can happen to a request: what the form says, what the list says, and the field that needs a value. */
+/** The effects of a fault, each with its label in the form, its text in the list and its default value. */
 const EFFECTS = {
   error: { choice: 'fails with', text: failureText, value: 'any error' },
   delay: { choice: 'takes longer by', text: fault => `Takes ${fault.delay} longer`, value: '2s' },

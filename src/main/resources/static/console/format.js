@@ -1,4 +1,4 @@
-/** Numbers and times in the reader's own form. */
+/** Formats numbers and times for the browser's locale. */
 
 const integers = new Intl.NumberFormat();
 const rates = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 2 });
@@ -9,7 +9,7 @@ const durations = Object.fromEntries(units.map(([unit]) =>
 const sizes = ['byte', 'kilobyte', 'megabyte'].map(unit =>
   new Intl.NumberFormat(undefined, { style: 'unit', unit, unitDisplay: unit === 'byte' ? 'long' : 'short', maximumSignificantDigits: 3 }));
 
-/** Counts of many messages come later than the rest. */
+/** Formats a count, or shows an ellipsis while a large queue is still being counted. */
 export const count = number => Number.isFinite(number) ? integers.format(number) : '…';
 
 export const messages = number => `${count(number)} ${number === 1 ? 'message' : 'messages'}`;

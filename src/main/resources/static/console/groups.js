@@ -14,7 +14,7 @@ const ATTRIBUTES = ['displayName', 'filter', 'isEnabled', 'deadLetterQueueDelive
 const OF_PRIMARY = ['displayName', 'isEnabled'];
 
 /**
- * What a consumer group is called. Queues without consumer groups of their own have only one, and perhaps its dead letters.
+ * Returns the display name of a consumer group. Most queues have only the primary group, and perhaps its dead letters.
  *
  * @param {ConsumerGroup} group
  * @param {Queue} queue
@@ -115,7 +115,7 @@ export class ConsumerGroups extends Component {
 /** @typedef {{ attributes: Record<string, string>, result?: ResponseTo<'GET', '/queues/name/filter'>, problem?: string }} TrialState */
 
 /**
- * What a filter selects, before it is saved.
+ * Previews which messages a filter selects, before it is saved.
  *
  * @extends {Component<{ api: QueueProps['api'], filter: string }, TrialState>}
  */

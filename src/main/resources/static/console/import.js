@@ -6,7 +6,7 @@ import { address, NEW } from './route.js';
 
 const { a, article, button, div, form, h2, header, input, label, li, p, progress, span, ul } = tags;
 
-/** How much is sent at once. */
+/** The size limit of one import request. */
 const MAX_LINES = 500;
 const MAX_CHARACTERS = 2_000_000;
 const MAX_SHOWN = 100;

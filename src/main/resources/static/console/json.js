@@ -6,7 +6,7 @@ import { highlighted } from './text.js';
 const { button, span } = tags;
 
 const TOKENS = /"(?:[^"\\]|\\.)*(?:"|\\?$)|[{}[\],:]|[^\s{}[\],:"]+/g;
-/** What lies deeper is not indented further and has no fields. */
+/** Values nested deeper than this are not indented further and offer no fields. */
 const MAX_DEPTH = 40;
 /** Longer texts are only indented, because colours and folding need several elements for each value. */
 const MAX_FOLDABLE = 100_000;
@@ -84,7 +84,7 @@ export function inString({ text }) {
   return /^"(\s|\\[nrt])*[{[]/.test(text) && isJson(unquoted(text)) ? parse(unquoted(text)) : undefined;
 }
 
-/** JSON on several lines, or undefined if a text is no JSON object or array. */
+/** Indents JSON. Returns undefined if the text is not a JSON object or array. */
 export function indented(text) {
   const lines = (node, indent) => !node.children?.length ? node.text
     : `${node.text[0]}\n${node.children.map(child => `${indent}  ${child.name ? `${child.name}: ` : ''}${lines(child, `${indent}  `)}`)

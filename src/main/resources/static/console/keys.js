@@ -18,7 +18,7 @@ const SHORTCUTS = [
 const all = selector => [...document.querySelectorAll(selector)];
 const first = selector => all(selector).at(0);
 
-/** Does what {@link SHORTCUTS} says. */
+/** Handles the keys in {@link SHORTCUTS}. */
 export function moveByKeys(event) {
   const { target, key } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || first('dialog[open]')) {
@@ -42,7 +42,7 @@ export function moveByKeys(event) {
   }
 }
 
-/** Moves the focus to what is open beside the list, so that Tab leads to its actions. */
+/** Focuses the side panel, so that Tab leads to its actions. */
 export function focusPanel() {
   first('.message')?.focus({ preventScroll: true });
 }

@@ -16,11 +16,11 @@ import { excerpt } from './text.js';
 const { a, button, div, h2, input, label, p, section, span, table, tbody, td, th, thead, tr } = tags;
 
 const PAGE = 50;
-/** The server sorts no more messages than that by the time of sending. */
+/** The maximum number of messages that the server sorts by send time. */
 const MAX_SORTED = 10_000;
 /** The end of an ID tells messages apart in all APIs. */
 const ID_CHARACTERS = 8;
-/** Longer addresses are refused. */
+/** The maximum URL length that the server accepts. */
 const MAX_LINK = 60_000;
 
 /**
@@ -60,7 +60,7 @@ export class MessageList extends Component {
     }
   }
 
-  /** Lets the keyboard continue where it was before something was opened beside the list. */
+  /** Returns the focus to the list when the side panel closes. */
   takeFocusFrom(closed) {
     const row = this.list.current.querySelectorAll('a.row')[this.state.messages.findIndex(({ key }) => isSame(key, closed))];
     document.activeElement === document.body && (row ?? document.querySelector('.heading .actions a'))?.focus();
@@ -257,7 +257,7 @@ export class MessageList extends Component {
       td({ class: 'number sent' }, when(sent, clock.since(sent))));
   }
 
-  /** What can be done with the chosen messages, below the list. */
+  /** Shows the actions for the selected messages, below the list. */
   actions() {
     const { chosen, isAll, done, messages } = this.state;
     const { queue, group, route: { filters } } = this.props;
@@ -299,7 +299,7 @@ export class MessageList extends Component {
     }
   }
 
-  /** What has left the queue, if it is empty or searched. It then stays, or a busy queue would show it and hide it in turn. */
+  /** Shows departed messages if the queue is empty or searched. The section then stays, or it would flicker in a busy queue. */
   below() {
     const { queue, group, route: { filters } } = this.props;
     const { messages, searching, done, problem } = this.state;
@@ -336,7 +336,7 @@ export class MessageList extends Component {
   }
 }
 
-/** Whether two keys are those of one message, which a receive gives another key. */
+/** Whether two keys belong to the same message. A receive changes a message's key. */
 function isSame(key, other) {
   return key.split('.')[2] === other?.split('.')[2];
 }

@@ -10,7 +10,7 @@ import { STATE_NAMES } from './states.js';
 const { a, button, div, form, h2, input, label, option, p, section, select, small, span, table, tbody, td, th, thead, tr } = tags;
 
 const PAGE = 50;
-/** The server counts no further. */
+/** The maximum number of messages that the server counts in a group. */
 const MAX_COUNTED = 1000;
 
 /** @typedef {Partial<Schemas['MessageGroupPage']>} MessageGroupsState */

@@ -12,7 +12,7 @@ import { STATE_NAMES } from './states.js';
 
 const { a, article, button, dd, div, dl, dt, h2, header, li, ol, p, pre, section, small, span } = tags;
 
-/** Longer ones are too long for a command line. */
+/** The maximum length of a shell command. */
 const MAX_COMMAND = 100_000;
 
 /** @typedef {{ message?: Message, missing?: string }} MessageState */
@@ -85,7 +85,7 @@ export class MessagePanel extends Component {
   }
 
   /**
-   * What can be done with the message, as it is shown.
+   * Shows the actions for the message.
    *
    * @param {Message} message
    */
@@ -127,7 +127,7 @@ const EVENTS = {
   deleted: 'Deleted', expired: 'Expired', purged: 'Purged',
 };
 
-/** A time, with its date if that is another one. */
+/** Formats a time, and adds the date if it differs from that of the previous time. */
 function momentAfter(before, time) {
   const [first, second] = [new Date(before), new Date(time)];
   return first.toDateString() === second.toDateString() ? second.toLocaleTimeString()

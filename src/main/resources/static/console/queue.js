@@ -22,7 +22,7 @@ const { a, button, code, div, h1, nav, p, progress, small, span } = tags;
 const TABS = [['', 'All'], ...['visible', 'inFlight', 'delayed'].map(state => [state, STATE_NAMES[state]])];
 
 /**
- * The other parts of a queue, and whether it has them.
+ * The tabs of a queue, and whether the queue has each of them.
  *
  * @type {[view: string, label: string, isPart: (queue: Queue, group: ConsumerGroup) => boolean][]}
  */
@@ -34,10 +34,10 @@ const VIEWS = [
   ['settings', 'Settings', () => true],
 ];
 
-/** The server gives the age of the oldest message as a time of its own clock, whatever that of the account shows. */
+/** The age of the oldest message uses the server's clock, even if a test has moved the account's. */
 const REAL_TIME = new Clock();
 
-/** For how many milliseconds the end of something is shown that runs in the background. */
+/** How long a finished background task stays visible, in milliseconds. */
 const RECENT = 10 * 60_000;
 
 /** @typedef {{ changes: number, queue?: Queue, missing?: string, result?: string }} QueueState */
@@ -62,7 +62,7 @@ export class QueueScreen extends Component {
     this.live?.stop();
   }
 
-  /** Shows what has become of messages, if that is told here and not by the server. */
+  /** Refreshes the queue after an action on messages, and shows the result if one is given. */
   changed = result => {
     this.setState(({ changes }) => ({ result, changes: changes + 1 }));
     this.live?.now();
@@ -109,7 +109,7 @@ export class QueueScreen extends Component {
     ];
   }
 
-  /** What is shown instead of the messages, if anything. */
+  /** Returns the content of the selected tab, unless that is the message list. */
   view(queue) {
     const { api, clock, changed, props: { route }, state: { changes } } = this;
     const refresh = () => this.live?.now();
@@ -123,7 +123,7 @@ export class QueueScreen extends Component {
     }
   }
 
-  /** Beside the list: one of its messages, or a new one. */
+  /** Returns the side panel, with a message or the form for a new one. */
   panel(queue) {
     const { route } = this.props;
     const { api, clock } = this;
@@ -239,7 +239,7 @@ export class QueueScreen extends Component {
   };
 }
 
-/** On a telephone, not all tabs are in view. */
+/** Scrolls a tab into view, since a phone cannot show all of them. */
 function reveal(tab) {
   tab?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }

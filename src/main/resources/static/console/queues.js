@@ -45,7 +45,7 @@ export class QueuesScreen extends Component {
     return { search, api, empty, account, sort: sort ?? 'worst' };
   }
 
-  /** Gets again what is shown. */
+  /** Reloads the queues that are shown. */
   async load(shown = this.state.queues?.length ?? 0) {
     const asked = this.props.filters;
     const limit = Math.min(MAX_LIVE, Math.max(PAGE, shown));

@@ -1,14 +1,14 @@
-/** Instead of a message: the form for a new one, or for a file with several. */
+/** Stands in an address in place of a message key, and opens the form for sending or importing. */
 export const NEW = 'new';
 export const IMPORT = 'import';
 
-/** Instead of an account: those of all clients whose credentials name none. */
+/** Stands for the default accounts, which clients use if their credentials name no account. */
 export const DEFAULT_ACCOUNTS = 'default';
 
 const SCREENS = ['new', 'topics', 'diagram', 'tail', 'search', 'server', 'test'];
 
 /**
- * What the address shows: `#/`, another screen such as `#/test`, `#/topics/SNS/account/region/topic`, `#/SQS/account/region/queue` or
+ * Parses the address: `#/`, another screen such as `#/test`, `#/topics/SNS/account/region/topic`, `#/SQS/account/region/queue` or
  * `#/SQS/account/region/queue/message`, with filters after `?`.
  */
 export function current() {
@@ -46,7 +46,7 @@ export function filter(changes) {
   location.replace(address({ ...route, filters: { ...route.filters, ...changes } }));
 }
 
-/** The selected account if it has 12 digits, which any API can create something in. */
+/** Returns the selected account if it has 12 digits, the only form that all APIs accept. */
 export function numberedAccount() {
   return current().filters.account?.match(/^[0-9]{12}$/)?.[0];
 }

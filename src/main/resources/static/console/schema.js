@@ -19,7 +19,7 @@ export function attributeNames(properties) {
   return Object.keys(properties).filter(name => !OF_FILES.includes(name) && name !== 'name');
 }
 
-/** Whether an attribute belongs to the creation of a queue only. */
+/** Whether an attribute can be set only when a queue is created. */
 export const isFixed = (name, { description }) => name === 'FifoQueue' || name === 'compartmentId' || /Cannot be changed/.test(description);
 
 /** Whether an attribute is rarely needed, so that forms show it apart from the main ones. */
@@ -35,14 +35,14 @@ const LABELS = {
   isEnabled: 'Enabled', displayName: 'Name',
 };
 
-/** What people call an attribute, such as "Visibility timeout" for `VisibilityTimeout`. */
+/** Returns the label of an attribute, such as "Visibility timeout" for `VisibilityTimeout`. */
 export function labelOf(name) {
   const words = name.replace(/(In)?Seconds$/, '').replace(/(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase()
     .replace(/\b(arn|fifo|id|kms|sqs|sse|url)\b/g, word => word.toUpperCase());
   return LABELS[name] ?? words[0].toUpperCase() + words.slice(1);
 }
 
-/** The unit of a number, for a form that people can read. */
+/** Returns the unit of a numeric attribute. */
 export function unit(name) {
   return /Seconds|Timeout|Period/.test(name) ? 'seconds' : /Size/.test(name) ? 'bytes' : undefined;
 }

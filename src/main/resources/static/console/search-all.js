@@ -13,7 +13,7 @@ const { a, button, div, form, h1, h2, input, option, p, section, select, small, 
 
 const PAGE = 50;
 const MAX_RESULTS = 1000;
-/** After so many milliseconds, a search asks whether to go on. */
+/** How long a search runs before it asks whether to continue, in milliseconds. */
 const PATIENCE = 10_000;
 
 const KINDS = [['', 'Text or ID'], ['body', 'JSON field'], ['attribute', 'Attribute']];

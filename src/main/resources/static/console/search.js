@@ -9,11 +9,11 @@ const KINDS = [['', 'Text or ID'], ['body', 'JSON field'], ['attribute', 'Attrib
 const PERIODS = [['', 'Any time'], ['hour', 'Last hour'], ['day', 'Last 24 hours'], ['today', 'Today'], ['yesterday', 'Yesterday'], ['between', 'Between…']];
 const HOUR = 3600_000;
 
-/** What messages can be restricted to by links from other parts of the page. */
+/** The filters that links from other parts of the page can set, with their labels. */
 const RESTRICTIONS = { messageGroup: 'Message group', source: 'Dead letters of', withoutAttribute: 'Without attribute', withoutSource: 'Sent here directly' };
 
 /**
- * What messages are selected by, as the server names it.
+ * Converts the filters in the address to the server's search parameters.
  *
  * @param {Filters} filters those in the address
  * @param {number} now the time of the account
@@ -58,7 +58,7 @@ function period(sent, now) {
 }
 
 /**
- * What is searched for, in words that follow "messages".
+ * Describes the search in words that follow "messages".
  *
  * @param {Filters} filters
  */
@@ -80,7 +80,7 @@ export function described({ state, by, name, value, sent, messageGroup, source, 
 /** @typedef {{ isBetween?: boolean }} SearchFormState */
 
 /**
- * Says which messages are listed. All of it is in the address.
+ * The filter controls of the message list. Their state is in the address.
  *
  * @extends {Component<{ filters: Filters, groups: string[][], isOrdered: boolean, bodies: (string | undefined)[] }, SearchFormState>}
  */

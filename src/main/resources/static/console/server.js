@@ -5,7 +5,7 @@ import { Clock, count, duration, rate, Rates, size } from './format.js';
 
 const { div, h1, h2, li, p, section, small, span, table, tbody, td, th, thead, tr, ul } = tags;
 
-/** What a batch executor does, by its name. */
+/** Describes the purpose of a batch executor. */
 function purpose(name) {
   if (name.endsWith('-retry')) {
     return 'Try again what has met a lock or an error';
@@ -16,7 +16,7 @@ function purpose(name) {
 /** @typedef {{ server?: Schemas['ServerView'], failure?: string }} ServerState */
 
 /**
- * How the server and its database are, and what would be normal.
+ * Shows the state of the server and its database, and the normal values.
  *
  * @extends {Component<{}, ServerState>}
  */

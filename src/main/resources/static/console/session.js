@@ -1,10 +1,10 @@
-/** What requests need on a server with logins: the token against forged requests, and a mark that keeps the browser's own dialog closed. */
+/** Returns the headers for a server with logins: the CSRF token, and a marker that suppresses the browser's login dialog. */
 export function sessionHeaders() {
   const token = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]+)/)?.[1];
   return { 'X-Requested-With': 'XMLHttpRequest', ...token && { 'X-XSRF-TOKEN': token } };
 }
 
-/** While it is set, a refresh that is refused must not lead the next user to this one's screen. */
+/** Set during a logout, so that a refused refresh does not send the next user to this user's screen. */
 let loggingOut = false;
 
 /** Opens the login page, which leads back to the current screen. */

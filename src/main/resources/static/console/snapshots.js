@@ -8,7 +8,7 @@ import { count } from './format.js';
 const { button, h2, input, p, section, table, tbody, td, th, thead, tr } = tags;
 
 /**
- * States of an account to return to.
+ * Lists the snapshots of an account.
  *
  * @param change sends a change for a form or a dialog, which shows a problem itself
  * @param act sends any other change

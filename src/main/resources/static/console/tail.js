@@ -15,7 +15,7 @@ const PAGE = 200;
 /** How many entries the page holds at most. The others are read again when somebody asks for them. */
 const MAX_ROWS = 1000;
 const INTERVAL = 1000;
-/** So many times as long as a response took passes before the next request, which spares a busy server. */
+/** The pause before the next request, as a multiple of the last response time. It spares a busy server. */
 const COST_FACTOR = 4;
 
 const KINDS = [['', 'Everything'], ['events', 'Messages'], ['requests', 'Requests'], ['problems', 'Problems']];
@@ -35,7 +35,7 @@ const KINDS = [['', 'Everything'], ['events', 'Messages'], ['requests', 'Request
  */
 
 /**
- * What happens to messages and which requests arrive, as it happens. With `after` in the address, as in the link of a failed
+ * Shows message events and requests live. With `after` in the address, as in the link of a failed
  * test, it begins there. Otherwise it follows the end.
  *
  * @extends {Component<{ filters: Filters }, TailState>}
@@ -130,7 +130,7 @@ export class TailScreen extends Component {
     }
   }
 
-  /** Adds what has happened since the last time. */
+  /** Appends the entries that have arrived since the last read. */
   async readOn() {
     const fromEnd = this.run.isFirst ? this.state.isFollowing : this.isFollowing();
     const room = fromEnd ? PAGE : Math.min(PAGE, MAX_ROWS - (this.state.entries?.length ?? 0));

@@ -42,7 +42,7 @@ export class TestScreen extends Component {
     }
   }
 
-  /** What fields suggest. */
+  /** Loads the action and error names that the fields suggest. */
   async loadNames() {
     const { apis } = await get('/apis');
     const all = key => [...new Set(apis.flatMap(api => api[key]))].sort();
@@ -71,7 +71,7 @@ export class TestScreen extends Component {
     return answer;
   };
 
-  /** For buttons without a form, which would show the problem. */
+  /** Sends a change and reports a failure, for buttons outside a form. */
   act = (method, path) => this.change(method, path).catch(this.report);
 
   report = problem => this.setState({ problem: problem.message });
@@ -126,7 +126,7 @@ export class TestScreen extends Component {
   }
 }
 
-/** What makes the clients of each API use an account. */
+/** Shows the credentials that make each API's clients use an account. */
 function credentials() {
   const account = numberedAccount();
   const value = text => dd(code(text), copyButton(text));

@@ -2,7 +2,7 @@ import { tags } from './elements.js';
 
 const { mark } = tags;
 
-/** How many characters an excerpt has before the match. Few, so that the match is in view in a narrow column. */
+/** The number of characters before the match in an excerpt. Small, so that the match is visible in a narrow column. */
 const BEFORE = 18;
 const LENGTH = 300;
 const MAX_HIGHLIGHTED = 200;

@@ -183,7 +183,7 @@ export class TopicScreen extends Component {
     }
   }
 
-  /** Shows what became of the latest messages for a subscription. */
+  /** Shows the outcome of the latest messages for a subscription. */
   open(name) {
     this.setState({ opened: name, history: undefined }, () => this.loadHistory());
   }
