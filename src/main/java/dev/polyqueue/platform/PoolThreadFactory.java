@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates daemon threads for a pool that serves requests. The pool replaces a thread whose task has failed, so that failure is only
- * logged. The death of other threads ends the process.
+ * Creates daemon threads for a pool that serves requests. The pool replaces a thread whose task has failed, so
+ * that failure is only logged. The death of other threads ends the process.
  */
 public final class PoolThreadFactory implements ThreadFactory {
 

@@ -55,6 +55,10 @@ class SelectedMessageRepository {
             RETURNING id
             """);
 
+    /**
+     * Deletes the FIFO messages that are unchanged since their selection. A receive would have changed {@code
+     * visible_at}.
+     */
     private static final String FIFO_DELETE = MessageSql.expand("""
             DELETE FROM fifo_delivery AS message
             USING unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
@@ -64,6 +68,7 @@ class SelectedMessageRepository {
             RETURNING message.id
             """);
 
+    /** Makes the FIFO messages visible that are unchanged since their selection. */
     private static final String FIFO_RELEASE = MessageSql.expand("""
             UPDATE fifo_delivery AS message SET visible_at = :now
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],

@@ -38,14 +38,19 @@ class MovableMessageRepository {
             ORDER BY visible_at, id LIMIT :limit
             """);
 
-    private static final String NEXT_FIFO = """
+    /** Reads the next page of a FIFO queue, one message group after another. */
+    private static final String NEXT_FIFO = MessageSql.expand("""
             SELECT message_group, visible_at, sequence AS id, sent_at, source,
-                   coalesce(octet_length(attributes), 0) + octet_length(body) AS bytes, 0 AS bucket
+                   ${bytesOf(fifo_delivery)} AS bytes, ${defaultBucket} AS bucket
             FROM fifo_delivery WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
                 AND (message_group, sequence) > (:afterMessageGroup, :afterSequence)
             ORDER BY message_group, sequence LIMIT :limit
-            """;
+            """);
 
+    /**
+     * Locks the rows of the given message groups, and skips those that another transaction holds. Reading by descending
+     * version finds the current row before any dead ones.
+     */
     private static final String LOCK_MESSAGE_GROUPS = MessageSql.expand("""
             ${holdShard}
             SELECT wanted.message_group FROM unnest(:messageGroup::text[]) AS wanted(message_group)
@@ -65,6 +70,7 @@ class MovableMessageRepository {
             FOR KEY SHARE
             """;
 
+    /** Finds the deliveries that are still at the given positions. A receive changes the position. */
     private static final String FIND_AT = MessageSql.expand("""
             SELECT '' AS message_group, delivery.visible_at, delivery.id, delivery.sent_at, delivery.source,
                    coalesce(octet_length(delivery.attributes), 0) + coalesce(octet_length(delivery.body), 0) AS bytes,
@@ -77,7 +83,7 @@ class MovableMessageRepository {
     // As in a receive, a hidden message blocks the later messages of its group.
     private static final String FIND_AT_FIFO = MessageSql.expand("""
             SELECT message.message_group, message.visible_at, message.sequence AS id, message.sent_at, message.source,
-                   coalesce(octet_length(message.attributes), 0) + octet_length(message.body) AS bytes, 0 AS bucket
+                   ${bytesOf(message)} AS bytes, ${defaultBucket} AS bucket
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS seen(queue_id, consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON ${fifoMessageIsAt(seen)}
@@ -208,7 +214,7 @@ class MovableMessageRepository {
 
     /** Begins a statement that joins message keys. Each key includes the queue, so that Citus uses the index. */
     private StatementSpec sql(String statement, Queue queue, List<?> keys) {
-        return new QueuePartition<>(keys, queue.id(), false)
+        return QueuePartition.of(queue.id(), keys)
                 .sql(jdbc, statement)
                 .param("queueIds", longs(keys, key -> queue.id()));
     }

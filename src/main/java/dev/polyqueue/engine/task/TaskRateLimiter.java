@@ -16,7 +16,14 @@ final class TaskRateLimiter {
     private static final long MAX_PAUSE_MILLIS = 2_000;
     private static final long SECOND = 1_000;
 
-    /** A run of a task: its start without pauses, the message count at the start, and its latest step on both clocks. */
+    /**
+     * The state of one task.
+     *
+     * @param since when the task started by the account's clock, moved forward by each pause
+     * @param moved its message count at the start
+     * @param lastAt the time of its latest step by the account's clock
+     * @param lastNanos the same time by {@link System#nanoTime}
+     */
     private record Run(long since, long moved, long lastAt, long lastNanos) {}
 
     private final LongSupplier nanoTime;

@@ -15,8 +15,8 @@ public class ChangeCounter {
             WHERE id = coalesce((SELECT id FROM change_counter ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED), 1)
             """;
 
-    // A promoted standby may lack the latest changes and reuse their numbers. The start time of the server tells them
-    // apart.
+    // A promoted standby may lack the latest changes and reuse their numbers. Adding the start time of PostgreSQL, in
+    // microseconds, tells them apart.
     private static final String READ = """
             SELECT sum(changes) + (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint FROM change_counter
             """;

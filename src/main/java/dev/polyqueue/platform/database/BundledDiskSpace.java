@@ -25,7 +25,7 @@ final class BundledDiskSpace implements DiskSpace {
     /**
      * Estimates the space that deleted messages have left in these tables. PostgreSQL reuses such space, but returns it
      * to the file system only at the end of a file. The estimate is conservative: it assumes that 70 % of each file is
-     * usable, and that a row of unknown width takes 2 kB, the size of a TOAST chunk.
+     * usable, that a row has 32 bytes of overhead, and that one of unknown width takes 2 kB, the size of a TOAST chunk.
      */
     private static final String REUSABLE_BYTES = """
             SELECT sum(greatest(0, 0.7 * pg_relation_size(file.oid) - file.reltuples * coalesce(width.bytes, 2048)))

@@ -40,6 +40,7 @@ public class DatabaseStatistics {
             ORDER BY since
             """;
 
+    /** Finds the oldest transaction of another session, including prepared ones, which have no session. */
     private static final String OLDEST_TRANSACTION = """
             SELECT * FROM (
               SELECT pid AS process, usename AS owner, application_name AS client,

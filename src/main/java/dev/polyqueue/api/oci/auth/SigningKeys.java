@@ -41,7 +41,8 @@ public final class SigningKeys {
      * Reads the keys of the settings.
      *
      * @return the keys by their {@code keyId}
-     * @throws InvalidSettingException if an entry is a duplicate, or lacks an id or an RSA public key; the message names the setting
+     * @throws InvalidSettingException if an entry is a duplicate, or lacks an id or an RSA public key; the message
+     *     names the setting
      */
     public static Map<String, Key<PublicKey>> of(List<Setting> settings) {
         Map<String, Key<PublicKey>> keys = new HashMap<>();
@@ -91,7 +92,8 @@ public final class SigningKeys {
      *
      * @param name the source of the text, for error messages
      * @param pem {@code \n} may stand for line ends
-     * @throws InvalidSettingException if it is not an RSA public key; the message does not quote the text, which may be a secret
+     * @throws InvalidSettingException if it is not an RSA public key; the message does not quote the text, which
+     *     may be a secret
      */
     public static PublicKey parse(String name, String pem) {
         Matcher block = BLOCK.matcher(pem.replace("\\n", "\n"));

@@ -122,6 +122,10 @@ class MessageSearchRepository {
             ORDER BY consumer_group_id DESC, bucket DESC LIMIT 1
             """;
 
+    /**
+     * Reads the delivery at a position, with its content from {@code payload} if consumer groups share it. Skips a
+     * message that is too large for this server.
+     */
     private static final String FIND = """
             SELECT delivery.bucket, delivery.visible_at, delivery.id, NULL AS message_group, 0 AS sequence,
                    delivery.receive_count, delivery.first_received_at, delivery.sent_at, delivery.source,
@@ -152,6 +156,7 @@ class MessageSearchRepository {
             LIMIT 1
             """;
 
+    /** Reads one FIFO message, with the same columns as {@link #FIND}. */
     private static final String FIND_FIFO = MessageSql.expand("""
             SELECT ${defaultBucket} AS bucket, visible_at, id, message_group, sequence, receive_count,
                    first_received_at, sent_at, source, NULL AS channel, attributes,

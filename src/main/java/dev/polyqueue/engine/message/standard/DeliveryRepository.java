@@ -69,6 +69,7 @@ public class DeliveryRepository {
             VALUES (:queueId, unnest(:id::int8[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]))
             """;
 
+    /** Stores the current positions of deliveries, so that receipts with an earlier position still find them. */
     private static final String RECORD_MOVED = """
             INSERT INTO moved_delivery (queue_id, consumer_group_id, bucket, visible_at, id)
             VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
@@ -194,6 +195,7 @@ public class DeliveryRepository {
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """);
 
+    /** Reads the positions that {@link #RECORD_MOVED} has stored. */
     private static final String FIND_MOVED = MessageSql.expand("""
             SELECT moved.queue_id, moved.consumer_group_id, moved.bucket, moved.visible_at, moved.id
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :id::int8[])

@@ -23,6 +23,10 @@ public class CitusRepository {
               SELECT shardid FROM pg_dist_shard_placement WHERE nodename || ':' || nodeport = ANY (:workers::text[])))
             """;
 
+    /**
+     * Tries negative IDs, which no queue has, and keeps one for each node. There are far more of them than shards, so
+     * that every node is hit.
+     */
     private static final String ONE_FOR_EACH_NODE = """
             SELECT DISTINCT ON (groupid) id FROM generate_series(-5000::int8, -1) AS id
             JOIN pg_dist_placement ON shardid = get_shard_id_for_distribution_column('delivery', id)

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Copies or moves messages that are sent to a queue to another queue. SQS lacks this feature of ElasticMQ, so it can be
- * set in queue files and console requests, but not through the API. It is stored with the queue's attributes, under names that SQS does not
- * use.
+ * set in queue files and console requests, but not through the API. It is stored with the queue's attributes, under
+ * names that SQS does not use.
  */
 public enum Forwarding {
     /** Messages go to both queues. */
