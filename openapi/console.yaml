@@ -2788,15 +2788,15 @@ components:
         done:
           type: integer
           format: int64
-          description: "How many were deleted, released or redriven"
+          description: "Messages that were deleted, released or redriven"
         changed:
           type: integer
           format: int64
-          description: "How many were left alone, because since their selection they were received, released, deleted or moved, or because they are too large for this server to redrive"
+          description: "Messages that were skipped, because since their selection they were received, released, deleted or moved, or because they are too large for this server to redrive"
         withoutSource:
           type: integer
           format: int64
-          description: "How many dead letters were left alone, because there is no queue to return them to"
+          description: "Dead letters that were skipped, because there is no queue to return them to"
       required:
       - changed
       - done
@@ -4250,15 +4250,15 @@ components:
         done:
           type: integer
           format: int64
-          description: "How many were deleted, released or redriven"
+          description: "Messages that were deleted, released or redriven"
         changed:
           type: integer
           format: int64
-          description: "How many were left alone, because since their selection they were received, released, deleted or moved, or because they are too large for this server to redrive"
+          description: "Messages that were skipped, because since their selection they were received, released, deleted or moved, or because they are too large for this server to redrive"
         withoutSource:
           type: integer
           format: int64
-          description: "How many dead letters were left alone, because there is no queue to return them to"
+          description: "Dead letters that were skipped, because there is no queue to return them to"
       required:
       - action
       - changed

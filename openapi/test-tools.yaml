@@ -1373,7 +1373,8 @@ components:
           format: uri
         instance:
           type: string
-          format: uri
+          format: uri-reference
+          description: The path of the request
         messages:
           $ref: "#/components/schemas/Left"
       required:
@@ -1401,7 +1402,8 @@ components:
           format: uri
         instance:
           type: string
-          format: uri
+          format: uri-reference
+          description: The path of the request
       required:
       - code
       - detail

@@ -186,7 +186,7 @@ class ReverseProxyIT {
         assumeTrue(run(client, check, TestUsers.OPERATOR).isEmpty(), check + " fails");
 
         assertThat(run(client, command, TestUsers.OPERATOR)).isEmpty();
-        assertThat(run(client, command, TestUsers.VIEWER)).contains("role operator");
+        assertThat(run(client, command, TestUsers.VIEWER)).contains("operator role");
     }
 
     /** Returns what a command prints if it fails, else nothing. */

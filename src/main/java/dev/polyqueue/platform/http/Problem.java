@@ -8,6 +8,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
@@ -56,6 +57,12 @@ public class Problem extends ProblemDetail {
 
     public String getCode() {
         return code;
+    }
+
+    @Override
+    @Schema(description = "The path of the request", format = "uri-reference")
+    public @Nullable URI getInstance() {
+        return super.getInstance();
     }
 
     /**

@@ -40,7 +40,7 @@ class TarArchivesIT {
     void aNameOutsideTheTargetIsRefused() {
         assertThatIOException()
                 .isThrownBy(() -> unpack(new TarArchiveEntry("../escaped")))
-                .withMessageContaining("leads out");
+                .withMessageContaining("points outside the target directory");
         assertThat(outside.resolve("escaped")).doesNotExist();
     }
 
@@ -48,7 +48,7 @@ class TarArchivesIT {
     void aChainOfLinksThatLeadsOutsideIsRefused() {
         assertThatIOException()
                 .isThrownBy(() -> unpack(link("here", "."), link("up", "here/..")))
-                .withMessageContaining("leads out");
+                .withMessageContaining("points outside the target directory");
     }
 
     @Test

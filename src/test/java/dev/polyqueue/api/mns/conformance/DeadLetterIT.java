@@ -327,7 +327,7 @@ class DeadLetterIT {
             succeeded(account.tools().request("PUT", path, CreatedAccount.body(changed)));
 
             assertThat(refused.status()).isEqualTo(400);
-            assertThat(refused.at("/message").stringValue()).contains("The DeadLetterTargetQueue none does not exist");
+            assertThat(refused.at("/detail").stringValue()).contains("The DeadLetterTargetQueue none does not exist");
             assertThat(succeeded(account.console("GET", "source", "", ""))
                             .body()
                             .hasNonNull("deadLetterQueue"))
