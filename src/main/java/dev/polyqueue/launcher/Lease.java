@@ -222,7 +222,7 @@ final class Lease {
 
     private List<String> command(Path directory, String... properties) {
         List<String> options = new ArrayList<>(JVM_OPTIONS);
-        if (!variables.chooseGarbageCollector()) { // Java refuses to start with two
+        if (!variables.hasGarbageCollectorOption()) { // Java refuses to start with two
             options.add("-XX:+UseSerialGC");
         }
         options.add("-D" + ControlServer.DIRECTORY_PROPERTY + "=" + directory);

@@ -63,7 +63,7 @@ record RunVariables(Map<String, String> all) {
     }
 
     /** Whether the options that every JVM of the run gets name a garbage collector. */
-    boolean chooseGarbageCollector() {
+    boolean hasGarbageCollectorOption() {
         return settings().values().stream().anyMatch(GARBAGE_COLLECTOR.asPredicate());
     }
 
