@@ -267,7 +267,7 @@ class PlansIT {
         return lines("EXPLAIN (GENERIC_PLAN, COSTS OFF) " + numbered(text));
     }
 
-    /** With 1 or false for each parameter, and with arrays of one such element. */
+    /** Explains with a placeholder value of each parameter's type, and with arrays of one such element. */
     private static String explainForOneQueue(String text) throws SQLException {
         try (Statement prepare = explaining.createStatement()) {
             prepare.execute("DEALLOCATE ALL");
@@ -276,7 +276,8 @@ class PlansIT {
         List<String> values = lines("""
                 SELECT format('%L::%s', CASE WHEN type::text LIKE '%[]' THEN '{"' || value || '"}' ELSE value END, type)
                 FROM pg_prepared_statements, unnest(parameter_types) AS type, coalesce(
-                  CASE replace(type::text, '[]', '') WHEN 'boolean' THEN 'false' WHEN 'tid' THEN '(0,1)' END, '1') AS value
+                  CASE replace(type::text, '[]', '') WHEN 'boolean' THEN 'false' WHEN 'tid' THEN '(0,1)'
+                    WHEN 'timestamp with time zone' THEN 'epoch' END, '1') AS value
                 """).lines().toList();
         return lines("EXPLAIN (COSTS OFF) "
                 + Pattern.compile("\\$(\\d+)")
