@@ -17,6 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param region the region for requests that do not name one
  * @param oneRegion whether to use that region for all requests, whatever region they are signed for, as ElasticMQ does
+ * @param lenient whether to accept, with a warning, three mistakes that other emulators accept and AWS does not: a
+ *     queue ARN with {@code sns} for {@code sqs} in Subscribe, unknown attributes in CreateTopic, and the attribute
+ *     {@code QueueName} in CreateQueue. The container images turn it on
  * @param account the account for callers whose access key ID is not a 12-digit account number
  * @param publicBaseUrl the base of queue URLs and of the links in SNS messages, such as {@code
  *     https://queues.example/path}. By default, the address that the request was sent to
@@ -32,6 +35,7 @@ public record AwsSettings(
         String region,
 
         @DefaultValue("false") boolean oneRegion,
+        @DefaultValue("false") boolean lenient,
 
         @DefaultValue("000000000000") @Pattern(regexp = "[0-9]{12}", message = "must be 12 digits")
         String account,
