@@ -63,11 +63,13 @@ LABEL org.opencontainers.image.title="Polyqueue" \
 # Without keys, the jar listens on loopback only. Here, the way in which the port is published decides who can connect
 ENV SERVER_ADDRESS=0.0.0.0
 ENV POLYQUEUE_DATA_DIR=/var/lib/polyqueue/data
-# Where ElasticMQ's image has its configuration, so that its users can keep their mount
-ENV POLYQUEUE_QUEUES=optional:/opt/elasticmq.conf
+# Where alpine-sqs and ElasticMQ's own image have its configuration, so that their users can keep their mount
+ENV POLYQUEUE_QUEUES=optional:/opt/config/elasticmq.conf,optional:/opt/elasticmq.conf
+# Init scripts and tools that were written for other emulators make mistakes that AWS would refuse
+ENV POLYQUEUE_AWS_LENIENT=true
 # LocalStack's port, its former port for SQS, and that of ElasticMQ's web page
 ENV POLYQUEUE_ADDITIONAL_PORTS=4566,4576,9325
-ENV POLYQUEUE_INIT_SCRIPTS_DIRECTORY=/etc/localstack/init
+ENV POLYQUEUE_INIT_SCRIPTS_DIRECTORY=/etc/floci/init,/etc/localstack/init
 # Open only with TLS, when the health check cannot use the main port
 ENV POLYQUEUE_TLS_HEALTH_PORT=9323
 VOLUME /var/lib/polyqueue

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,33 +42,35 @@ final class InitScript {
 
     /**
      * Returns the scripts of a stage in LocalStack's order: a directory's files by name, and then its subdirectories by
-     * name.
+     * name. The roots are merged, as in floci: of entries with the same name, only the first counts.
      */
-    static List<InitScript> find(Path root, InitStage stage) {
-        Path directory = root.resolve(stage.directoryName()).toAbsolutePath();
-        return Files.isDirectory(directory)
-                ? files(directory).stream()
-                        .map(file -> new InitScript(stage, file))
-                        .toList()
-                : List.of();
+    static List<InitScript> find(List<Path> roots, InitStage stage) {
+        List<Path> directories = roots.stream()
+                .flatMap(root -> stage.directoryNames().stream().map(root.toAbsolutePath()::resolve))
+                .filter(Files::isDirectory)
+                .toList();
+        return files(directories).stream()
+                .map(file -> new InitScript(stage, file))
+                .toList();
     }
 
-    private static List<Path> files(Path directory) {
-        List<Path> entries;
-        try (Stream<Path> list = Files.list(directory)) {
-            entries = list.sorted().toList();
-        } catch (IOException e) {
-            log.error("Cannot read the init scripts in {}: {}", directory, e.toString());
-            return List.of();
+    private static List<Path> files(List<Path> directories) {
+        Map<Path, Path> entries = new TreeMap<>();
+        for (Path directory : directories) {
+            try (Stream<Path> list = Files.list(directory)) {
+                list.forEach(entry -> entries.putIfAbsent(entry.getFileName(), entry));
+            } catch (IOException e) {
+                log.error("Cannot read the init scripts in {}: {}", directory, e.toString());
+            }
         }
         List<Path> files = new ArrayList<>();
         List<Path> below = new ArrayList<>();
-        for (Path entry : entries) {
+        for (Path entry : entries.values()) {
             String name = entry.getFileName().toString();
             if (Files.isRegularFile(entry) && (name.endsWith(".sh") || name.endsWith(".py"))) {
                 files.add(entry);
             } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !name.startsWith("..")) {
-                below.addAll(files(entry)); // Kubernetes duplicates a ConfigMap's files in "..<date>"
+                below.addAll(files(List.of(entry))); // Kubernetes duplicates a ConfigMap's files in "..<date>"
             }
         }
         files.addAll(below);

@@ -20,7 +20,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
-import org.springframework.util.StringUtils;
 
 /**
  * Runs init scripts as LocalStack does: at every start, one after the other, and also after one has failed. The APIs
@@ -42,12 +41,10 @@ class InitScripts implements ApplicationRunner, DisposableBean {
         this.settings = settings;
         this.server = server;
         this.context = context;
-        String directory = settings.directory();
-        this.scripts = directory == null || directory.isBlank()
-                ? List.of()
-                : Stream.of(InitStage.values())
-                        .flatMap(stage -> InitScript.find(Path.of(directory), stage).stream())
-                        .toList();
+        List<Path> roots = settings.directory().stream().map(Path::of).toList();
+        this.scripts = Stream.of(InitStage.values())
+                .flatMap(stage -> InitScript.find(roots, stage).stream())
+                .toList();
     }
 
     /** All scripts, in the order in which they run. */
@@ -88,7 +85,7 @@ class InitScripts implements ApplicationRunner, DisposableBean {
     @EventListener
     void announce(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC
-                && StringUtils.hasText(settings.directory())
+                && !settings.directory().isEmpty()
                 && !context.getEnvironment().containsProperty("logging.structured.format.console")) {
             System.out.println("Ready.");
         }

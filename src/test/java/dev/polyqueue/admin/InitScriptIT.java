@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -57,13 +58,13 @@ class InitScriptIT {
         Files.createSymbolicLink(ready.resolve("..data"), Path.of("..2026_01_01"));
         Files.createSymbolicLink(ready.resolve("queues.sh"), Path.of("..data/queues.sh"));
 
-        assertThat(InitScript.find(root, InitStage.READY))
+        assertThat(InitScript.find(List.of(root), InitStage.READY))
                 .extracting(InitScript::name)
                 .containsExactly("queues.sh");
     }
 
     private InitScript script(String text) throws IOException {
         Files.writeString(Files.createDirectory(root.resolve("ready.d")).resolve("script.sh"), text);
-        return InitScript.find(root, InitStage.READY).get(0);
+        return InitScript.find(List.of(root), InitStage.READY).get(0);
     }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -41,17 +42,27 @@ class EntryPointIT {
         assumeTrue(new ProcessBuilder("sh", "-c", "command -v curl").start().waitFor() == 0, "needs curl");
         int additional = ServerProcess.freePort();
         int gateway = ServerProcess.freePort();
-        write("init/boot.d/boot.sh", "echo boot >> \"$DIRECTORY/order\"");
-        write("init/ready.d/0/below.sh", "echo below >> \"$DIRECTORY/order\"");
-        write("init/ready.d/1-queues.sh", """
+        write("etc/localstack/init/boot.d/boot.sh", "echo boot >> \"$DIRECTORY/order\"");
+        write("etc/localstack/init/ready.d/0/below.sh", "echo below >> \"$DIRECTORY/order\"");
+        write("etc/localstack/init/ready.d/1-queues.sh", """
                         curl -fsS "$AWS_ENDPOINT_URL/_localstack/health" | grep '"sqs": "running"' &&
                         curl -fsS "$AWS_ENDPOINT_URL/?Action=CreateQueue&QueueName=orders" &&
                         echo queues >> "$DIRECTORY/order"
                         """);
-        executable("init/ready.d/2-cli.sh", "#!/bin/sh\nawslocal sqs list-queues");
-        write("init/ready.d/3-waits.sh", "until [[ -e $DIRECTORY/go ]]; do sleep 0.05; done");
-        write("init/ready.d/notes.txt", "echo notes >> \"$DIRECTORY/order\"");
-        write("init/shutdown.d/last.sh", "curl -fsS \"$AWS_ENDPOINT_URL/?Action=ListQueues\" > \"$DIRECTORY/last\"");
+        executable("etc/localstack/init/ready.d/2-cli.sh", "#!/bin/sh\nawslocal sqs list-queues");
+        write("etc/localstack/init/ready.d/3-waits.sh", "until [[ -e $DIRECTORY/go ]]; do sleep 0.05; done");
+        write("etc/localstack/init/ready.d/notes.txt", "echo notes >> \"$DIRECTORY/order\"");
+        write(
+                "etc/localstack/init/shutdown.d/last.sh",
+                "curl -fsS \"$AWS_ENDPOINT_URL/?Action=ListQueues\" > \"$DIRECTORY/last\"");
+        write("etc/localstack/init/ready.d/2-same.sh", "echo replaced >> \"$DIRECTORY/order\"");
+        write("etc/floci/init/ready.d/2-same.sh", """
+                curl -fsS "$AWS_ENDPOINT_URL/?Action=CreateTopic&Name=news\\
+                &Attributes.entry.1.key=Team&Attributes.entry.1.value=a" &&
+                echo floci >> "$DIRECTORY/order"
+                """);
+        write("etc/floci/init/stop.d/stop.sh", "touch \"$DIRECTORY/stopped\"");
+        write("opt/config/elasticmq.conf", "queues { declared {} }");
         executable("bin/awslocal", Files.readString(Path.of("docker/not-installed")));
         installJava();
 
@@ -67,7 +78,11 @@ class EntryPointIT {
                         "DIRECTORY",
                         directory.toString(),
                         "POLYQUEUE_INIT_SCRIPTS_DIRECTORY",
-                        directory.resolve("init").toString(),
+                        variableOfTheImage("POLYQUEUE_INIT_SCRIPTS_DIRECTORY"),
+                        "POLYQUEUE_QUEUES",
+                        variableOfTheImage("POLYQUEUE_QUEUES"),
+                        "POLYQUEUE_AWS_LENIENT",
+                        variableOfTheImage("POLYQUEUE_AWS_LENIENT"),
                         "POLYQUEUE_ADDITIONAL_PORTS",
                         String.valueOf(additional),
                         "GATEWAY_LISTEN",
@@ -91,17 +106,18 @@ class EntryPointIT {
             write("go", "");
             await().until(() -> server.output().contains("\nReady.\n"));
 
-            assertThat(directory.resolve("order")).hasContent("boot\nqueues\nbelow");
+            assertThat(directory.resolve("order")).hasContent("boot\nqueues\nfloci\nbelow");
             assertThat(get(additional, "/_localstack/init/ready").body()).contains("\"completed\": true,");
             for (int port : List.of(URI.create(server.url()).getPort(), additional, gateway)) {
                 assertThat(get(port, "/?Action=ListQueues").body())
-                        .contains("http://localhost:" + port + "/queue/eu-west-1/123456789012/orders");
+                        .contains("http://localhost:" + port + "/queue/eu-west-1/123456789012/orders", "/declared<");
                 assertThat(get(port, "/").headers().firstValue("Location")).hasValue("/console/");
             }
 
             server.stop();
 
             assertThat(directory.resolve("last")).content().contains("/orders");
+            assertThat(directory.resolve("stopped")).exists();
             assertThat(server.output().lines().toList()).last().asString().endsWith("Stopped");
             assertThat(server.output().substring(server.output().indexOf("\nReady.\n")))
                     .doesNotContain("ERROR", "WARN");
@@ -127,6 +143,48 @@ class EntryPointIT {
 
         assertThat(process.inputReader().readLine()).contains(message).doesNotContain("secret");
         assertThat(process.waitFor()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LOCALSTACK_HOST=localstack:4567                                  | http://localstack:4567 |
+            LOCALSTACK_HOST=my_stack                                         | http://my_stack:4566   |
+            LOCALSTACK_HOST=[::1] GATEWAY_LISTEN=0.0.0.0:5000,:5001          | http://[::1]:5000      |
+            LOCALSTACK_HOST=a POLYQUEUE_TLS_CERTIFICATE=a.pem                | https://a:4566         |
+            FLOCI_HOSTNAME=floci                                             | http://floci:4566      |
+            LOCALSTACK_HOST=http://localstack:4566                           |                        |
+            LOCALSTACK_HOST= SNS_CERT_URL_HOST=                              |                        |
+            LOCALSTACK_HOST=a POLYQUEUE_AWS_PUBLIC_BASE_URL=http://b         |                        |
+            LOCALSTACK_HOST=a POLYQUEUE_SNS_PUBLIC_BASE_URL=http://b         | http://b               |
+            SNS_CERT_URL_HOST=sns.us-east-1.amazonaws.com                    |                        | https://sns.us-east-1.amazonaws.com
+            LOCALSTACK_SNS_CERT_URL_HOST=a:1                                 |                        | https://a:1
+            SNS_CERT_URL_HOST=a POLYQUEUE_SNS_CERTIFICATE_BASE_URL=http://b  |                        | http://b
+            """)
+    void theLinksOfSnsFollowTheVariablesOfOtherEmulators(
+            String variables, @Nullable String links, @Nullable String certificate) throws Exception {
+        executable("bin/java", """
+                #!/bin/sh
+                echo "${POLYQUEUE_SNS_PUBLIC_BASE_URL-null} ${POLYQUEUE_SNS_CERTIFICATE_BASE_URL-null}"
+                """);
+        ProcessBuilder builder =
+                new ProcessBuilder(("env " + variables + " docker/docker-entrypoint.sh").split(" ", -1));
+        builder.environment().clear();
+        builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
+
+        Process process = builder.start();
+
+        assertThat(process.inputReader().readLine()).isEqualTo(links + " " + certificate);
+        assertThat(process.waitFor()).isZero();
+    }
+
+    /** The value that the Dockerfile gives a variable, with its paths moved into the test's directory. */
+    private String variableOfTheImage(String name) throws IOException {
+        String prefix = "ENV " + name + "=";
+        return Files.readAllLines(Path.of("Dockerfile")).stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()).replaceAll("/(etc|opt)/", directory + "$0"))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** A {@code java} that runs the compiled classes in place of the jar, and without the cache that only the image has. */

@@ -55,8 +55,10 @@ public enum SharedServer {
             "polyqueue.mns.strict-handles=false",
             "polyqueue.mns.batch-send-handles=true")),
 
-    /** Has low limits and slow work requests, and the settings that conflict with those of {@link #STRICT}. */
+    /** Is lenient, has low limits and slow work requests, and the settings that conflict with those of {@link #STRICT}. */
     LIMITED(() -> List.of(
+            "polyqueue.aws.lenient=true",
+            "polyqueue.sns.public-base-url=http://sns.example:4566/",
             "polyqueue.sqs.in-flight-limit=3",
             "polyqueue.sns.filter-timeout=20ms",
             "polyqueue.oci.work-request-delay=1h",

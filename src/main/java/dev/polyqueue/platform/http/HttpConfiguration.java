@@ -47,7 +47,7 @@ class HttpConfiguration {
     /** The names in the settings, and those in the public URLs of the APIs. */
     private static AllowedHosts allowedHosts(PolyqueueSettings settings, Environment environment) {
         List<String> names = new ArrayList<>(settings.allowedHosts());
-        for (String name : List.of("aws", "oci", "mns")) {
+        for (String name : List.of("aws", "sns", "oci", "mns")) {
             String url = environment.getProperty("polyqueue." + name + ".public-base-url");
             if (url != null) {
                 names.add(url.replaceFirst("^https?://([^/:]+).*", "$1"));

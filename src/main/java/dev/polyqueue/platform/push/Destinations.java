@@ -8,17 +8,36 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The allow-list of hosts that messages may be posted to. A host is matched by name first, then by address.
  *
- * @param privateNetworks whether this machine and private networks are allowed without being listed
+ * @param privateNetworks whether this machine, the host of its container and private networks are allowed without being listed
  */
 record Destinations(List<String> names, List<Network> networks, boolean privateNetworks) {
 
     private static final String ANY_HOST = "*";
     private static final String SUBDOMAINS = "*.";
+
+    /** The names of a container's host. Under Podman and OrbStack, their addresses are not private. */
+    private static final Set<String> CONTAINER_HOSTS = Set.of("host.docker.internal", "host.containers.internal");
+
+    /** The only link-local address that is known to be a container's host. Most metadata services have one too. */
+    private static final Network PODMAN_HOST = Network.parse("169.254.1.2");
+
+    /** The metadata services whose addresses are not link-local. */
+    private static final List<Network> METADATA_SERVICES = Stream.of(
+                    "fd00:ec2::/32", // AWS
+                    "fd20:ce::254", // Google Cloud
+                    "fd00:c1::a9fe:a9fe", // OCI
+                    "192.0.0.192", // Oracle's older cloud
+                    "100.100.100.200", // Alibaba Cloud
+                    "168.63.129.16") // Azure
+            .map(Network::parse)
+            .toList();
 
     /** @throws InvalidSettingException if an entry is neither a host name nor a network */
     static Destinations of(List<String> hosts, boolean privateNetworks) {
@@ -42,12 +61,12 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
     /**
      * Whether messages may be posted to a host.
      *
-     * @param the endpoint's host name or address
+     * @param host the endpoint's host name or address
      * @param address the address that the host currently resolves to
      */
     boolean allows(String host, InetAddress address) {
         return allowsByName(host)
-                || privateNetworks && (address.isLoopbackAddress() || isPrivate(address))
+                || privateNetworks && isNearby(host, address) && !mayBeMetadataService(address)
                 || networks.stream().anyMatch(network -> network.contains(address));
     }
 
@@ -64,6 +83,18 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
     private boolean matchesName(String host) {
         return names.stream()
                 .anyMatch(name -> name.startsWith(SUBDOMAINS) ? host.endsWith(name.substring(1)) : host.equals(name));
+    }
+
+    private static boolean isNearby(String host, InetAddress address) {
+        return address.isLoopbackAddress()
+                || isPrivate(address)
+                || CONTAINER_HOSTS.contains(host.toLowerCase(Locale.ROOT));
+    }
+
+    private static boolean mayBeMetadataService(InetAddress address) {
+        return address.isLinkLocalAddress()
+                ? !PODMAN_HOST.contains(address)
+                : METADATA_SERVICES.stream().anyMatch(network -> network.contains(address));
     }
 
     /** Private IPv4 addresses (RFC 1918) and unique local IPv6 addresses (RFC 4193). */

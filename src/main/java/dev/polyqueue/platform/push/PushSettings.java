@@ -13,8 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The settings {@code polyqueue.push.*}.
  *
  * @param hosts hosts that messages may be posted to: names, {@code *.example.com} for all subdomains, addresses,
- *     networks such as {@code 203.0.113.0/24}, or {@code *} for all. On a server without keys and logins, this machine
- *     and private networks are allowed too
+ *     networks such as {@code 203.0.113.0/24}, or {@code *} for all. On a server without keys and logins, this machine,
+ *     private networks, {@code host.docker.internal} and {@code host.containers.internal} are allowed too
  * @param timeout how long to wait for an endpoint to respond. The default is that of the real service: 15 seconds for
  *     SNS, 5 for MNS. The maximum is shorter than the lease on a push, so no other server retries it in the meantime
  * @param inFlight the maximum number of messages that one server posts concurrently. One host gets at most half of the

@@ -44,6 +44,8 @@ class DestinationsTest {
                 "172.32.0.0",
                 "192.167.255.255",
                 "169.254.169.254",
+                "169.254.1.2",
+                "fd00:ec2::254",
                 "100.64.0.1",
                 "224.0.0.1",
                 "255.255.255.255",
@@ -94,6 +96,31 @@ class DestinationsTest {
         InetAddress elsewhere = InetAddress.getByName("8.8.8.8");
         assertThat(Destinations.of(List.of("10.1.2.3", name), true).allows(host, elsewhere))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "host.containers.internal, 169.254.1.2, true",
+        "host.docker.internal, 169.254.1.2, true",
+        "HOST.docker.internal, 198.19.248.254, true",
+        "host.containers.internal, 203.0.113.7, true",
+        "evil.host.docker.internal, 198.19.248.254, false",
+        "host.docker.internal.example.com, 169.254.1.2, false",
+        "metadata.google.internal, 169.254.169.254, false",
+        "host.docker.internal, 169.254.169.254, false",
+        "host.docker.internal, ::ffff:169.254.169.254, false",
+        "host.docker.internal, 169.254.170.2, false",
+        "host.docker.internal, fe80::a9fe:a9fe, false",
+        "host.docker.internal, fd00:ec2::254, false",
+        "host.docker.internal, fd20:ce::254, false",
+        "host.containers.internal, 100.100.100.200, false",
+        "host.containers.internal, 168.63.129.16, false"
+    })
+    void anOpenServerPushesToTheHostOfItsContainerButNotToAMetadataService(String host, String ip, boolean expected)
+            throws UnknownHostException {
+        InetAddress address = InetAddress.getByName(ip);
+        assertThat(Destinations.of(List.of(), true).allows(host, address)).isEqualTo(expected);
+        assertThat(Destinations.of(List.of(), false).allows(host, address)).isFalse();
     }
 
     @ParameterizedTest

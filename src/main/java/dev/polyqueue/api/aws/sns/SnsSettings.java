@@ -11,6 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The settings {@code polyqueue.sns.*}. Those shared with SQS are in {@link dev.polyqueue.api.aws.AwsSettings}.
  *
+ * @param publicBaseUrl the base of the links in messages, such as {@code http://queues:9324}, if it differs from that
+ *     of queue URLs. The container images derive it from {@code LOCALSTACK_HOST}
  * @param certificateBaseUrl the base of {@code SigningCertURL} in messages, such as {@code https://sns.example}, for
  *     receivers that accept certificates only from certain hosts. By default, the base of the other links in messages
  * @param enforceQueuePolicies whether a queue gets messages from a topic only if its policy allows that, as on AWS,
@@ -20,6 +22,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties(prefix = "polyqueue.sns", ignoreUnknownFields = false)
 public record SnsSettings(
+        @Nullable String publicBaseUrl,
         @Nullable String certificateBaseUrl,
         @DefaultValue("false") boolean enforceQueuePolicies,
 
@@ -30,6 +33,16 @@ public record SnsSettings(
 
     /** Rejects a base URL that would lead to unusable links. */
     public SnsSettings {
+        publicBaseUrl = PublicUrl.of("polyqueue.sns.public-base-url", publicBaseUrl);
         certificateBaseUrl = PublicUrl.of("polyqueue.sns.certificate-base-url", certificateBaseUrl);
+    }
+
+    /**
+     * The base of the links in a message, without a trailing slash.
+     *
+     * @param origin the server's URL as the caller who caused the message sees it
+     */
+    public String linkBase(String origin) {
+        return publicBaseUrl != null ? publicBaseUrl : origin;
     }
 }

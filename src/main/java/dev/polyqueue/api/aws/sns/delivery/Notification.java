@@ -39,14 +39,17 @@ final class Notification {
     private final Topic topic;
     private final Publication publication;
     private final SnsMessage message;
+    private final String base;
     private final MessageSigner signer;
     private final long escapeBytes;
     private final Map<Format, Payload> payloads = new HashMap<>(2);
 
-    Notification(Topic topic, Publication publication, MessageSigner signer) {
+    /** @param base the base of the links in an envelope */
+    Notification(Topic topic, Publication publication, String base, MessageSigner signer) {
         this.topic = topic;
         this.publication = publication;
         this.message = new SnsMessage(publication.draft());
+        this.base = base;
         this.signer = signer;
         this.escapeBytes = escapeBytes(publication.draft().body())
                 + attributes().stream()
@@ -85,7 +88,6 @@ final class Notification {
 
     private Payload envelope(String text) {
         String topicArn = TopicArn.of(topic.key()).toString();
-        String base = publication.draft().origin();
         Map<String, String> members = new LinkedHashMap<>();
         members.put("Type", TYPE);
         members.put("MessageId", MessageIds.messageId(publication.id()));

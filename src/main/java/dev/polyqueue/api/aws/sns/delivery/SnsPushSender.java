@@ -275,8 +275,9 @@ class SnsPushSender implements PushSender {
     }
 
     private Notification notification(Push push) {
+        String base = settings.linkBase(push.publication().draft().origin());
         return notifications.get(
-                push.publication().id(), id -> new Notification(push.topic(), push.publication(), signer));
+                push.publication().id(), id -> new Notification(push.topic(), push.publication(), base, signer));
     }
 
     /** A confirmation is stored as finished JSON, with its {@code Type} and {@code MessageId} as system attributes. */

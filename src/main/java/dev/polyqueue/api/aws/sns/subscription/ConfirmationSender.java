@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sns.subscription;
 
 import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.api.aws.sns.SnsSettings;
 import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.Timestamps;
 import dev.polyqueue.api.aws.sns.TopicArn;
@@ -39,11 +40,13 @@ class ConfirmationSender {
 
     private final MessageSigner signer;
     private final SigningKeyService keys;
+    private final SnsSettings settings;
     private final Clocks clocks;
 
-    ConfirmationSender(MessageSigner signer, SigningKeyService keys, Clocks clocks) {
+    ConfirmationSender(MessageSigner signer, SigningKeyService keys, SnsSettings settings, Clocks clocks) {
         this.signer = signer;
         this.keys = keys;
+        this.settings = settings;
         this.clocks = clocks;
     }
 
@@ -60,9 +63,10 @@ class ConfirmationSender {
      * not deliver to, logs the link instead.
      *
      * @param subscription a pending or unsubscribed subscription
-     * @param base the service URL without a trailing slash
+     * @param origin the server's URL as the caller sees it, without a trailing slash
      */
-    void send(LockedTopic locked, Subscription subscription, String base) {
+    void send(LockedTopic locked, Subscription subscription, String origin) {
+        String base = settings.linkBase(origin);
         Topic topic = locked.topic();
         SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
         boolean pending = attributes.status() == SubscriptionStatus.PENDING;

@@ -8,6 +8,7 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatu
 
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.Leniency;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsError;
@@ -16,7 +17,9 @@ import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
+import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
@@ -44,6 +47,7 @@ class SnsSubscriptionService {
     private final SnsAccessControl access;
     private final ConfirmationSender confirmations;
     private final PushPolicy pushPolicy;
+    private final Leniency leniency;
     private final AwsSettings settings;
     private final Clocks clocks;
 
@@ -54,6 +58,7 @@ class SnsSubscriptionService {
             SnsAccessControl access,
             ConfirmationSender confirmations,
             PushPolicy pushPolicy,
+            Leniency leniency,
             AwsSettings settings,
             Clocks clocks) {
         this.topics = topics;
@@ -62,17 +67,20 @@ class SnsSubscriptionService {
         this.access = access;
         this.confirmations = confirmations;
         this.pushPolicy = pushPolicy;
+        this.leniency = leniency;
         this.settings = settings;
         this.clocks = clocks;
     }
 
-    SubscribeResult subscribe(SubscribeRequest request, AwsCaller caller) {
+    SubscribeResult subscribe(SubscribeRequest sent, AwsCaller caller) {
         // not from the cache: a subscription that another server has just removed must be created again
         Topic topic = topicFinder
-                .current(topicFinder.keyOf(request.topicArn(), "TopicArn", caller))
+                .current(topicFinder.keyOf(sent.topicArn(), "TopicArn", caller))
                 .orElseThrow(SnsError.TOPIC_NOT_FOUND::exception);
         // checked first, so that policy evaluation sees only texts of a bounded length
-        SubscriptionRules.checkLength(request.protocol(), addressOf(request));
+        SubscriptionRules.checkLength(sent.protocol(), addressOf(sent));
+        // corrected before the access check, or a policy that denies the queue's real ARN could be bypassed
+        SubscribeRequest request = withCorrectedQueueArn(sent, caller);
         access.check(
                 caller,
                 topic,
@@ -91,6 +99,24 @@ class SnsSubscriptionService {
                 statusOf(subscription) == CONFIRMED || Boolean.TRUE.equals(request.returnSubscriptionArn())
                         ? SubscriptionArn.of(topic.key(), subscription.name()).toString()
                         : "pending confirmation");
+    }
+
+    /** A much-copied init script for LocalStack writes {@code arn:aws:sns:} at the start of a queue's ARN. */
+    private SubscribeRequest withCorrectedQueueArn(SubscribeRequest request, AwsCaller caller) {
+        QueueArn arn = QueueArn.parse(addressOf(request)).orElse(null);
+        if (arn == null
+                || !arn.service().equals("sns")
+                || SubscriptionProtocol.named(request.protocol()).orElse(null) != SubscriptionProtocol.SQS
+                || !leniency.tolerates(caller, "Subscribe has a queue ARN that says sns for sqs: " + arn)) {
+            return request;
+        }
+        QueueArn corrected = new QueueArn(arn.partition(), "sqs", arn.region(), arn.account(), arn.name());
+        return new SubscribeRequest(
+                request.topicArn(),
+                request.protocol(),
+                corrected.toString(),
+                request.attributes(),
+                request.returnSubscriptionArn());
     }
 
     private Subscription add(TopicKey key, Draft wanted, SubscribeRequest request, AwsCaller caller) {

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sns.topic;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.Leniency;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.Page;
@@ -16,6 +17,7 @@ import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,12 +38,15 @@ class SnsTopicService {
     private final TopicService topics;
     private final SnsTopicFinder finder;
     private final SnsAccessControl access;
+    private final Leniency leniency;
     private final Clocks clocks;
 
-    SnsTopicService(TopicService topics, SnsTopicFinder finder, SnsAccessControl access, Clocks clocks) {
+    SnsTopicService(
+            TopicService topics, SnsTopicFinder finder, SnsAccessControl access, Leniency leniency, Clocks clocks) {
         this.topics = topics;
         this.finder = finder;
         this.access = access;
+        this.leniency = leniency;
         this.clocks = clocks;
     }
 
@@ -53,10 +58,10 @@ class SnsTopicService {
         if (!request.tags().isEmpty()) {
             access.checkName(caller, "TagResource", key);
         }
-        TopicDefinition wanted = definitionOf(request, clocks.now(key.account()));
+        Map<String, String> attributes = withoutInventedAttributes(request, caller);
+        TopicDefinition wanted = definitionOf(request, attributes, clocks.now(key.account()));
         TopicDefinition actual = findOrCreate(key, wanted).definition();
-        if (!request.attributes().keySet().stream()
-                .allMatch(name -> TopicDefinitions.agree(key, wanted, actual, name))) {
+        if (!attributes.keySet().stream().allMatch(name -> TopicDefinitions.agree(key, wanted, actual, name))) {
             throw SnsError.TOPIC_EXISTS.exception();
         }
         if (!actual.tags().entrySet().containsAll(wanted.tags().entrySet())) {
@@ -65,10 +70,24 @@ class SnsTopicService {
         return new CreateTopicResult(arn.toString());
     }
 
-    private static TopicDefinition definitionOf(CreateTopicRequest request, long now) {
+    private Map<String, String> withoutInventedAttributes(CreateTopicRequest request, AwsCaller caller) {
+        List<String> invented = request.attributes().keySet().stream()
+                .filter(name -> !TopicAttribute.exists(name))
+                .sorted()
+                .toList();
+        Map<String, String> attributes = new LinkedHashMap<>(request.attributes());
+        if (!invented.isEmpty()
+                && leniency.tolerates(
+                        caller, "CreateTopic has attributes that SNS does not know: " + String.join(", ", invented))) {
+            invented.forEach(attributes::remove);
+        }
+        return attributes;
+    }
+
+    private static TopicDefinition definitionOf(CreateTopicRequest request, Map<String, String> attributes, long now) {
         TopicDefinition definition;
         try {
-            definition = TopicDefinitions.create(request.name(), request.attributes(), now);
+            definition = TopicDefinitions.create(request.name(), attributes, now);
         } catch (InvalidAttributeException invalid) {
             throw invalid.atCreation();
         }

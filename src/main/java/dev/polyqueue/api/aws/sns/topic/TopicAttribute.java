@@ -34,7 +34,34 @@ final class TopicAttribute {
             TopicAttributes.FIFO_THROUGHPUT_SCOPE,
             TopicAttributes.ARCHIVE_POLICY);
 
+    /** The names that SNS has besides those above, including the read-only ones. */
+    private static final Set<String> OTHER_NAMES = Set.of(
+            DISPLAY_NAME,
+            MAXIMUM_MESSAGE_SIZE,
+            TopicAttributes.POLICY,
+            TopicAttributes.DELIVERY_POLICY,
+            TopicAttributes.SIGNATURE_VERSION,
+            TopicAttributes.FIFO_TOPIC,
+            TopicDefinitions.BEGINNING_ARCHIVE_TIME,
+            TopicDefinitions.DATA_PROTECTION_POLICY,
+            "TracingConfig",
+            "KmsMasterKeyId",
+            "TopicArn",
+            "Owner",
+            "EffectiveDeliveryPolicy",
+            "SubscriptionsPending",
+            "SubscriptionsConfirmed",
+            "SubscriptionsDeleted");
+
     private TopicAttribute() {}
+
+    /** Whether SNS has an attribute of this name, for any kind of topic and whether or not it can be set. */
+    static boolean exists(String name) {
+        return FIFO_ONLY.contains(name)
+                || OTHER_NAMES.contains(name)
+                || ROLE.matcher(name).matches()
+                || SAMPLE_RATE.matcher(name).matches();
+    }
 
     /**
      * Checks an attribute other than {@code FifoTopic}.

@@ -21,8 +21,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /** The sources of ElasticMQ's configuration: HOCON files, and system properties that override single values. */
 final class ConfigSources {
 
-    /** ElasticMQ's image always has this file, so commands name it even if nothing is mounted there. */
-    private static final File IMAGE_CONFIG_FILE = new File("/opt/elasticmq.conf");
+    /** ElasticMQ's image and alpine-sqs always have their file, so commands name it even if nothing is mounted there. */
+    private static final List<File> IMAGE_CONFIG_FILES =
+            List.of(new File("/opt/elasticmq.conf"), new File("/opt/config/elasticmq.conf"));
 
     /**
      * The system properties that indicate an ElasticMQ configuration. {@code aws.*} is excluded, because the AWS SDK
@@ -46,10 +47,13 @@ final class ConfigSources {
         }
         if (properties.get("config.file") instanceof String name) {
             File file = new File(name).getAbsoluteFile();
-            files.removeIf(other -> List.of(file, IMAGE_CONFIG_FILE).contains(new File(other).getAbsoluteFile()));
+            files.removeIf(other -> {
+                File replaced = new File(other).getAbsoluteFile();
+                return replaced.equals(file) || IMAGE_CONFIG_FILES.contains(replaced);
+            });
             if (file.isFile()) {
                 files.add(name);
-            } else if (file.exists() || !file.equals(IMAGE_CONFIG_FILE)) {
+            } else if (file.exists() || !IMAGE_CONFIG_FILES.contains(file)) {
                 throw new InvalidSettingException("config.file is " + name + ", but there is no such file");
             }
         }

@@ -9,6 +9,7 @@ import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.LAST_MODIFIED_TIMES
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.QUEUE_ARN;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.Leniency;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
@@ -43,6 +44,7 @@ import org.springframework.stereotype.Service;
 public class SqsQueueService implements ServerState {
 
     private static final int MAX_ATTEMPTS = 5;
+    private static final String QUEUE_NAME = "QueueName";
 
     /** @param nextToken null on the last page */
     private record UrlPage(List<String> urls, @Nullable String nextToken) {}
@@ -52,6 +54,7 @@ public class SqsQueueService implements ServerState {
     private final SqsQueueFinder finder;
     private final SqsAccessControl access;
     private final SqsQueueAutoCreator autoCreator;
+    private final Leniency leniency;
     private final UrlStyle urlStyle;
     private final CoolDown afterDeletion;
     private final CoolDown afterPurge;
@@ -62,6 +65,7 @@ public class SqsQueueService implements ServerState {
             SqsQueueFinder finder,
             SqsAccessControl access,
             SqsQueueAutoCreator autoCreator,
+            Leniency leniency,
             Clocks clocks,
             SqsSettings settings) {
         this.queues = queues;
@@ -69,6 +73,7 @@ public class SqsQueueService implements ServerState {
         this.finder = finder;
         this.access = access;
         this.autoCreator = autoCreator;
+        this.leniency = leniency;
         this.urlStyle = settings.urlStyle();
         this.afterDeletion = new CoolDown(settings.strict(), clocks);
         this.afterPurge = new CoolDown(settings.strict(), clocks);
@@ -82,8 +87,19 @@ public class SqsQueueService implements ServerState {
             access.checkTagging(caller, key);
         }
         checkAccessToDeadLetterQueue(request.attributes(), key, caller);
-        create(key, request);
+        create(key, withoutQueueNameAttribute(request, caller));
         return new CreateQueueResult(url(key, caller));
+    }
+
+    /** serverless-offline-sqs 8 sends all CloudFormation properties of a queue as attributes, even its name. */
+    private CreateQueueRequest withoutQueueNameAttribute(CreateQueueRequest request, AwsCaller caller) {
+        if (!request.attributes().containsKey(QUEUE_NAME)
+                || !leniency.tolerates(caller, "CreateQueue has QueueName among its attributes")) {
+            return request;
+        }
+        Map<String, String> attributes = new LinkedHashMap<>(request.attributes());
+        attributes.remove(QUEUE_NAME);
+        return new CreateQueueRequest(request.queueName(), attributes, request.tags());
     }
 
     /**

@@ -3,9 +3,11 @@ package dev.polyqueue.api.aws.sns.conformance;
 import static dev.polyqueue.api.aws.sns.conformance.HttpEndpoint.download;
 import static dev.polyqueue.api.aws.sns.conformance.HttpEndpoint.json;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.ByteArrayInputStream;
@@ -89,6 +91,31 @@ class MessageSignatureIT {
         JsonNode third = json(sns.bodies(queue).get(0));
         assertThat(third.path("SigningCertURL").stringValue()).isEqualTo("https://sns.example" + path);
         assertVerifies(third, sns.server.url() + path);
+    }
+
+    @Test
+    @Contract(value = "5.1", evidence = Evidence.ASSUMED)
+    void linksFollowThePublicBaseUrlOfSnsAndQueueUrlsDoNot() {
+        Sns owner = Sns.on(SharedServer.LIMITED.get(), sns.account);
+        Sns other = Sns.on(owner.server, Sns.newAccount().account);
+        String topic = owner.topic();
+        String queue = owner.queue();
+        String foreignQueue = other.queue();
+        owner.subscribe(topic, "sqs", queue, Map.of());
+        owner.subscribe(topic, "sqs", foreignQueue, Map.of());
+
+        owner.publish(topic, "Hello");
+
+        JsonNode notification = json(owner.bodies(queue).get(0));
+        JsonNode confirmation = json(await().until(() -> other.bodies(foreignQueue), bodies -> !bodies.isEmpty())
+                .get(0));
+        assertThat(List.of(
+                        notification.path("UnsubscribeURL"),
+                        notification.path("SigningCertURL"),
+                        confirmation.path("SubscribeURL"),
+                        confirmation.path("SigningCertURL")))
+                .allSatisfy(link -> assertThat(link.stringValue()).matches("http://sns\\.example:4566/[^/]+"));
+        assertThat(owner.sqs.listQueues().queueUrls()).containsExactly(owner.url(queue));
     }
 
     private static void assertVerifies(JsonNode message, String certificateUrl) throws GeneralSecurityException {

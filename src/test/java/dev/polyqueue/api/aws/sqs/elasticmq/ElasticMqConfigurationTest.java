@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.JsonNode;
@@ -200,9 +201,10 @@ class ElasticMqConfigurationTest {
         assertThat(environment.getProperty("polyqueue.aws.region")).isEqualTo("two");
     }
 
-    @Test
-    void onlyTheFileOfTheImageMayBeMissing() {
-        systemProperties.put("config.file", "/opt/elasticmq.conf");
+    @ParameterizedTest
+    @ValueSource(strings = {"/opt/elasticmq.conf", "/opt/config/elasticmq.conf"})
+    void onlyTheFileOfAnImageMayBeMissing(String file) {
+        systemProperties.put("config.file", file);
         start();
         assertThat(environment.getProperty("polyqueue.aws.one-region")).isEqualTo("true");
 

@@ -1,0 +1,5 @@
+exports.consume = async (event) => {
+  for (const record of event.Records) {
+    console.log(`The function got: ${record.body}`);
+  }
+};

@@ -1,0 +1,37 @@
+# The project that scripts/serverless-offline.sh starts
+service: orders
+frameworkVersion: '3'
+
+provider:
+  name: aws
+  runtime: nodejs20.x
+  region: us-east-1
+
+plugins:
+  - serverless-offline-sqs
+  - serverless-offline
+
+custom:
+  serverless-offline:
+    lambdaPort: 0
+  serverless-offline-sqs:
+    autoCreate: true
+    endpoint: ${env:ENDPOINT}
+    region: us-east-1
+    accessKeyId: test
+    secretAccessKey: test
+
+functions:
+  consume:
+    handler: handler.consume
+    events:
+      - sqs:
+          arn: !GetAtt Orders.Arn
+
+resources:
+  Resources:
+    Orders:
+      Type: AWS::SQS::Queue
+      Properties:
+        QueueName: ${env:QUEUE}
+        VisibilityTimeout: 45

@@ -1,0 +1,52 @@
+package dev.polyqueue.api.aws;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.Collections;
+import java.util.Set;
+import org.apache.commons.lang3.StringUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Decides about the few mistakes that other emulators accept and AWS does not, by {@code polyqueue.aws.lenient}. The
+ * error of a refusal must be that of AWS, so only the log can name the setting.
+ */
+@Component
+public class Leniency {
+
+    private static final Logger log = LoggerFactory.getLogger(Leniency.class);
+
+    private static final int MAX_WARNED = 1_000;
+    private static final int MAX_MISTAKE_CHARS = 500;
+
+    private record Warning(String account, String mistake) {}
+
+    private final boolean lenient;
+    private final Set<Warning> warned = Collections.newSetFromMap(Caffeine.newBuilder()
+            .maximumSize(MAX_WARNED)
+            .<Warning, Boolean>build()
+            .asMap());
+
+    Leniency(AwsSettings settings) {
+        this.lenient = settings.lenient();
+    }
+
+    /**
+     * Whether to let a mistake pass. Either way, logs a warning the first time that the caller's account makes it.
+     *
+     * @param mistake a sentence without a full stop; it may quote the request
+     */
+    public boolean tolerates(AwsCaller caller, String mistake) {
+        String text = StringUtils.abbreviate(mistake, MAX_MISTAKE_CHARS).replaceAll("[^ -~]", "?");
+        if (warned.add(new Warning(caller.account(), text))) {
+            log.warn(
+                    lenient
+                            ? "{}. Expect AWS to refuse that. Polyqueue accepts it because polyqueue.aws.lenient is on"
+                            : "{}. To accept that, as other emulators do, set polyqueue.aws.lenient"
+                                    + " (POLYQUEUE_AWS_LENIENT=true)",
+                    text);
+        }
+        return lenient;
+    }
+}

@@ -1,0 +1,140 @@
+package dev.polyqueue.api.aws.sns.conformance;
+
+import static dev.polyqueue.api.aws.sns.conformance.Sns.assertInvalid;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.api.aws.Leniency;
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.LogCapture;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+import software.amazon.awssdk.services.sqs.model.InvalidAttributeNameException;
+
+/** The mistakes that {@code polyqueue.aws.lenient} lets pass, on a server with the setting and on one without it. */
+@Isolated
+class LeniencyIT {
+
+    private static final String UNKNOWN_ATTRIBUTE = "Attributes Reason: AttributeName";
+
+    /** What serverless-offline-sqs 8.0.0 sends for the project of {@code scripts/serverless-offline.sh}. */
+    private static final String REQUEST_OF_THE_PLUGIN =
+            "{\"QueueName\":\"orders\",\"Attributes\":{\"QueueName\":\"orders\",\"VisibilityTimeout\":\"45\"}}";
+
+    @RegisterExtension
+    private final LogCapture log = new LogCapture(Leniency.class);
+
+    private final Sns strict = Sns.newAccount();
+    private final Sns lenient = Sns.on(SharedServer.LIMITED.get(), strict.account);
+
+    @Test
+    @Contract(value = "3.1", evidence = Evidence.ASSUMED)
+    void aQueueArnThatSaysSnsIsCorrectedOnlyByALenientServer() {
+        String queue = lenient.queue();
+        String mistaken = queue.replace(":sqs:", ":sns:");
+        String topic = lenient.topic();
+        Map<String, String> raw = Map.of("RawMessageDelivery", "true");
+
+        String subscription = lenient.subscribe(topic, "sqs", mistaken, raw);
+
+        assertThat(lenient.subscribe(topic, "sqs", mistaken, raw)).isEqualTo(subscription);
+        assertThat(lenient.subscribe(topic, "sqs", queue, raw)).isEqualTo(subscription);
+        lenient.publish(topic, "Hello");
+        assertThat(lenient.bodies(queue)).containsExactly("Hello");
+
+        assertInvalid("SQS endpoint ARN", () -> strict.subscribe(strict.topic(), "sqs", mistaken, raw));
+        assertOneWarningFromEachServer(mistaken);
+    }
+
+    @Test
+    @Contract(value = "2.2", evidence = Evidence.ASSUMED)
+    void inventedAttributesOfANewTopicAreIgnoredOnlyByALenientServer() {
+        Map<String, String> attributes = Map.of("Team", "a", "Stage\nINFO", "b", "DisplayName", "Orders");
+
+        String topic = lenient.topic("orders", attributes);
+
+        assertThat(lenient.topic("orders", attributes)).isEqualTo(topic);
+        assertThat(lenient.attributes(topic))
+                .containsEntry("DisplayName", "Orders")
+                .doesNotContainKey("Team");
+
+        assertInvalid(UNKNOWN_ATTRIBUTE, () -> strict.topic("orders", attributes));
+        assertThat(strict.client.listTopics().topics()).isEmpty();
+        assertOneWarningFromEachServer("Stage?INFO, Team");
+    }
+
+    @Test
+    void theQueueOfServerlessOfflineIsCreatedOnlyByALenientServer() throws Exception {
+        assertThat(sendAsThePlugin(lenient.server).statusCode()).isEqualTo(200);
+        assertThat(sendAsThePlugin(lenient.server).statusCode()).isEqualTo(200);
+        assertThat(lenient.sqs
+                        .getQueueAttributes(request ->
+                                request.queueUrl(lenient.url("orders")).attributeNamesWithStrings("All"))
+                        .attributesAsStrings())
+                .containsEntry("VisibilityTimeout", "45")
+                .doesNotContainKey("QueueName");
+
+        assertThat(sendAsThePlugin(strict.server).body()).contains("Unknown Attribute QueueName.");
+        assertThat(strict.sqs.listQueues().queueUrls()).isEmpty();
+        assertOneWarningFromEachServer("QueueName");
+    }
+
+    @Test
+    void aLenientServerAllowsNothingElse() {
+        String topic = lenient.topic();
+        String queue = lenient.queue();
+        String mistaken = queue.replace(":sqs:", ":sns:");
+
+        for (String endpoint : new String[] {queue.replace(":sqs:", ":s3:"), lenient.url(queue), mistaken + ":1"}) {
+            assertInvalid("SQS endpoint ARN", () -> lenient.subscribe(topic, "sqs", endpoint, Map.of()));
+        }
+        assertInvalid(
+                "Attributes Reason: RedrivePolicy: deadLetterTargetArn is an invalid arn",
+                () -> lenient.subscribe(topic, "sqs", queue, Sns.redrivingTo(mistaken, true)));
+        assertInvalid(UNKNOWN_ATTRIBUTE, () -> lenient.subscribe(topic, "sqs", queue, Map.of("Team", "a")));
+        assertInvalid("AttributeName", () -> lenient.set(topic, "Team", "a"));
+        for (String name : new String[] {"TopicArn", "SubscriptionsPending", "FifoThroughputScope"}) {
+            assertInvalid(UNKNOWN_ATTRIBUTE, () -> lenient.topic(Map.of(name, "Topic")));
+        }
+        assertThatThrownBy(() -> lenient.topic(Map.of("SQSSuccessFeedbackSampleRate", "101")))
+                .hasMessageContaining("not an integer between 0 and 100");
+        assertThatThrownBy(() -> lenient.queue(Map.of("Team", "a"))).isInstanceOf(InvalidAttributeNameException.class);
+        assertThatThrownBy(() -> lenient.sqs.setQueueAttributes(request ->
+                        request.queueUrl(lenient.url(queue)).attributesWithStrings(Map.of("QueueName", "a"))))
+                .isInstanceOf(InvalidAttributeNameException.class);
+        assertThat(log.lines()).isEmpty();
+    }
+
+    private void assertOneWarningFromEachServer(String subject) {
+        assertThat(log.lines())
+                .allSatisfy(line -> assertThat(line).startsWith("WARN ").contains(subject))
+                .satisfiesExactly(
+                        accepted -> assertThat(accepted).endsWith("because polyqueue.aws.lenient is on"),
+                        refused -> assertThat(refused).contains("POLYQUEUE_AWS_LENIENT=true"));
+    }
+
+    private HttpResponse<String> sendAsThePlugin(TestServer server) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url()))
+                .header("Content-Type", "application/x-amz-json-1.0")
+                .header("X-Amz-Target", "AmazonSQS.CreateQueue")
+                .header(
+                        "Authorization",
+                        "AWS4-HMAC-SHA256 Credential=%s/20260101/%s/sqs/aws4_request, SignedHeaders=host, Signature=0"
+                                .formatted(strict.account, Sns.REGION))
+                .POST(BodyPublishers.ofString(REQUEST_OF_THE_PLUGIN))
+                .build();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+    }
+}
