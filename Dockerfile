@@ -5,7 +5,7 @@
 # To use a Maven mirror, add: --secret id=maven-settings,src=$HOME/.m2/settings.xml
 
 # These stages run on the platform of the build machine, whatever that of the image. The images of all processors share the first.
-FROM --platform=$BUILDPLATFORM maven:3-eclipse-temurin-25 AS classes
+FROM --platform=$BUILDPLATFORM maven:3.9.16-eclipse-temurin-25-noble AS classes
 WORKDIR /build
 COPY pom.xml ./
 COPY .mvn .mvn
@@ -26,7 +26,7 @@ RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
     && find layers -exec touch -d 2026-01-01T00:00:00Z {} +
 
 # Java 25 needs a third less processor time per request than 17.
-FROM eclipse-temurin:25-jre AS server
+FROM eclipse-temurin:25.0.4_7-jre-resolute AS server
 # For the health checks in other people's compose files
 RUN apt-get update -q && apt-get install -y -q --no-install-recommends curl wget jq netcat-openbsd && rm -rf /var/lib/apt/lists/*
 # PostgreSQL runs as the owner of the data directory even if root starts the server, so both images can use the same volume
@@ -81,10 +81,13 @@ HEALTHCHECK --interval=5s --timeout=30s --start-period=5m --retries=6 CMD ["bash
   "ready() { exec 3<>/dev/tcp/127.0.0.1/$1 && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r status <&3 && [[ $status == *' 200'* ]]; }; ready ${MANAGEMENT_SERVER_PORT:-${SERVER_PORT:-${POLYQUEUE_PORT:-9324}}} || ready ${POLYQUEUE_ADDITIONAL_PORTS%%,*} || ready $POLYQUEUE_TLS_HEALTH_PORT"]
 ENTRYPOINT ["/usr/local/bin/docker-entrypoint.sh"]
 
+# A stage of its own, because Dependabot updates only what follows FROM
+FROM amazon/aws-cli:2.36.49 AS aws-cli-files
+
 # Runs as root, as LocalStack's image does: init scripts install packages, and write to mounted directories
 FROM common AS awscli
 RUN apt-get update -q && apt-get install -y -q --no-install-recommends python3-boto3 python-is-python3 && rm -rf /var/lib/apt/lists/*
-COPY --from=amazon/aws-cli:latest /usr/local/aws-cli /usr/local/aws-cli
+COPY --from=aws-cli-files /usr/local/aws-cli /usr/local/aws-cli
 COPY --chmod=755 docker/awslocal /usr/local/bin/
 COPY docker/aws-config /root/.aws/config
 RUN ln -s /usr/local/aws-cli/v2/current/bin/aws /usr/local/bin/ && aws --version

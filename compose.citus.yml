@@ -17,7 +17,6 @@ x-citus: &citus
     interval: 2s
     timeout: 5s
     retries: 30
-  restart: unless-stopped
 
 x-polyqueue: &polyqueue
   image: polyqueue
@@ -30,7 +29,6 @@ x-polyqueue: &polyqueue
     POLYQUEUE_DATABASE_USER: polyqueue
     POLYQUEUE_DATABASE_PASSWORD: *password
   stop_grace_period: 30s
-  restart: unless-stopped
 
 services:
   coordinator:

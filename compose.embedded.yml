@@ -13,7 +13,6 @@ services:
       - data:/var/lib/polyqueue
     # leaves PostgreSQL time to shut down cleanly
     stop_grace_period: 30s
-    restart: unless-stopped
 
 volumes:
   data:

@@ -14,7 +14,6 @@ services:
       interval: 2s
       timeout: 5s
       retries: 30
-    restart: unless-stopped
 
   polyqueue:
     build: .
@@ -34,7 +33,6 @@ services:
       # Only this machine can connect. To let others in: PUBLISH_ADDRESS=0.0.0.0 docker compose up
       - "${PUBLISH_ADDRESS:-127.0.0.1}:${POLYQUEUE_PORT:-9324}:9324"
     stop_grace_period: 30s
-    restart: unless-stopped
 
 volumes:
   postgres:

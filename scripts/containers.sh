@@ -4,8 +4,8 @@
 # With --all, it also runs the slowest checks, as GitHub does.
 # Uses the running Docker engine. If there is none and this runs as root, installs Debian's packages and starts an engine for
 # the duration of the script. Images that cannot be pulled are replaced by stand-ins built from what is on this machine.
-# Exits with 0 if no engine is available, after saying why, and with 1 if a check fails. POLYQUEUE_TEST_IMAGE_KEEP=1 keeps
-# the engine and all files.
+# Exits with 1 if a check fails. If it cannot check anything, it says why, and exits with 1 if CI is set and otherwise with 0.
+# POLYQUEUE_TEST_IMAGE_KEEP=1 keeps the engine and all files.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -18,6 +18,7 @@ say() {
 }
 
 skip() {
+  [[ -z ${CI:-} ]] || { echo "containers: FAILED, nothing is checked, because $*" >&2; exit 1; }
   echo "containers: skipped, $*"
   exit 0
 }
@@ -110,7 +111,7 @@ tests() {
 
 prepare_engine
 say "ok  an engine: Docker $(docker version --format '{{.Server.Version}}')$engine_remark"
-for image in maven:3-eclipse-temurin-25 eclipse-temurin:25-jre postgres:18 amazon/aws-cli:latest; do
+for image in $(awk '$1 == "FROM" && $(NF - 2) ~ /:/ { print $(NF - 2) }' Dockerfile) postgres:18; do
   provide_image "$image"
 done
 

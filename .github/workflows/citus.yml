@@ -8,7 +8,7 @@ permissions:
   contents: read
 jobs:
   citus:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
@@ -22,8 +22,8 @@ jobs:
             options: -Dit.test=Citus*IT -Dfaults.minutes=15
     name: ${{ matrix.name }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
@@ -34,7 +34,7 @@ jobs:
           set -f
           mvn -B -ntp -P ci -Dpolyqueue.test.postgres=citus -Dfaults.seed=$((GITHUB_RUN_NUMBER * 1000)) \
             test-compile failsafe:integration-test@default ${{ matrix.options }} failsafe:verify
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: ${{ matrix.name }}

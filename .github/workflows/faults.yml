@@ -12,11 +12,11 @@ permissions:
   contents: read
 jobs:
   faults:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
@@ -25,7 +25,7 @@ jobs:
         env:
           SEED: ${{ inputs.seed }}
         run: mvn -B -ntp test -Dtest=FaultToleranceIT -Dfaults.minutes=30 -Dfaults.seed="${SEED:-$((GITHUB_RUN_NUMBER * 1000))}"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: evidence
@@ -34,17 +34,17 @@ jobs:
             target/surefire-reports/
 
   fuzz:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
           cache: maven
       - run: scripts/fuzz.sh
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports

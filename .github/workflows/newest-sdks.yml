@@ -9,11 +9,11 @@ permissions:
   contents: read
 jobs:
   conformance:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
@@ -25,7 +25,7 @@ jobs:
           { echo '```diff'; git diff --unified=0 pom.xml; echo '```'; } | tee -a "$GITHUB_STEP_SUMMARY"
       - name: Run what talks to the server through a client
         run: mvn -B -ntp test -Dtest='dev/polyqueue/api/**/conformance/**/*IT'
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports

@@ -9,15 +9,15 @@ permissions:
   contents: read
 jobs:
   providers:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:
         provider: [oci, aws, sns]
     steps:
-      - uses: actions/checkout@v4
-      - uses: opentofu/setup-opentofu@v1
+      - uses: actions/checkout@v7
+      - uses: opentofu/setup-opentofu@v2
         with:
           tofu_wrapper: false
       - run: docker compose -f compose.embedded.yml up --detach --wait
