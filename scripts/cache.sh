@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034
-# Sets $cache to the directory that scripts/install.sh fills, and in which the clients for Node and Python find the server.
+# Sets $cache to the directory that scripts/install.sh fills, and in which the clients that it installs find the server.
 
 case $OSTYPE in
   msys* | cygwin*) cache=$(cygpath "$LOCALAPPDATA")/polyqueue ;;

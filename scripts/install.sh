@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs Polyqueue from this checkout for the current user: the server and the JUnit client into the local Maven repository,
-# and the server and the packages for Node and Python into the cache directory. Needs Java and Maven.
+# Installs Polyqueue from this checkout for the current user: the JUnit client into the local Maven repository, and the
+# server and the packages for Node and Python into the cache directory. Needs Java and Maven.
 #   scripts/install.sh [--no-build]
 # With --no-build, it takes the server from target/polyqueue.jar as it is.
 set -euo pipefail
@@ -17,10 +17,9 @@ source scripts/cache.sh
 
 if [[ $* == --no-build ]]; then
   [[ -f target/polyqueue.jar ]] || fail 'There is no target/polyqueue.jar. Run this without --no-build.'
-  mvn -q -B jar:jar@embedded install:install-file -Dfile=target/polyqueue-embedded.jar -Dclassifier=embedded -DpomFile=pom.xml
 else
   echo 'Building the server, which takes a minute or two...'
-  mvn -q -B -Dmaven.test.skip install
+  mvn -q -B -Dmaven.test.skip package
 fi
 mvn -q -B -f clients/java install
 version=$(sed -n 's/^version=//p' target/maven-archiver/pom.properties | tr -d '\r')

@@ -23,7 +23,7 @@
     </license>
   </licenses>
 
-  <!-- The release profile fills in repository.url -->
+  <!-- scripts/release.sh sets repository.url -->
   <url>${repository.url}</url>
   <scm>
     <url>${repository.url}</url>
@@ -43,20 +43,6 @@
 
   <!-- Its tests need a server, so they are part of the server's build -->
   <dependencies>
-    <!-- The server's executable jar inside another jar, from which nothing is loaded. Its libraries are inside it -->
-    <dependency>
-      <groupId>dev.polyqueue</groupId>
-      <artifactId>polyqueue</artifactId>
-      <version>${project.version}</version>
-      <classifier>embedded</classifier>
-      <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <!-- Not Jackson, whose presence and version change how applications behave -->
     <dependency>
       <groupId>com.grack</groupId>
@@ -110,32 +96,12 @@
   </dependencies>
 
   <profiles>
-    <!-- Adds what Maven Central requires. "deploy" publishes there -->
+    <!-- Adds what Maven Central requires, for scripts/release.sh -->
     <profile>
       <id>release</id>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>repository-url</id>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireProperty>
-                      <property>repository.url</property>
-                      <message>Add -Drepository.url=, with the web address of the Git repository</message>
-                    </requireProperty>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- publishes a POM in which all properties are resolved -->
+          <!-- writes a POM in which all properties are resolved -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
@@ -178,32 +144,6 @@
                 </goals>
               </execution>
             </executions>
-          </plugin>
-          <!-- takes the key from MAVEN_GPG_KEY and MAVEN_GPG_PASSPHRASE -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.8</version>
-            <configuration>
-              <signer>bc</signer>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>sign</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- takes the token from the server "central" in settings.xml -->
-          <plugin>
-            <groupId>org.sonatype.central</groupId>
-            <artifactId>central-publishing-maven-plugin</artifactId>
-            <version>0.12.0</version>
-            <extensions>true</extensions>
-            <configuration>
-              <autoPublish>true</autoPublish>
-            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -4,11 +4,12 @@
 
 const path = require('node:path');
 const { MessageChannel, Worker, receiveMessageOnPort } = require('node:worker_threads');
+const { DOWNLOAD_SECONDS } = require('./jar');
 const { shared, mainProcess } = require('./main-context');
 const { START_SECONDS } = require('./server');
 
 /** A backstop for a dead worker thread. Each task has its own deadline. */
-const THREAD_DEADLINE_MILLIS = (START_SECONDS + 60) * 1000;
+const THREAD_DEADLINE_MILLIS = (DOWNLOAD_SECONDS + START_SECONDS + 120) * 1000;
 
 function post(task, argument, done) {
   if (!shared.thread) {

@@ -2,10 +2,10 @@
 
 const { execFileSync, spawn } = require('node:child_process');
 const { randomUUID } = require('node:crypto');
-const { existsSync, writeSync } = require('node:fs');
-const { homedir } = require('node:os');
+const { writeSync } = require('node:fs');
 const path = require('node:path');
 const { createInterface } = require('node:readline');
+const { findJar } = require('./jar');
 
 const START_SECONDS = 300;
 const STOP_SECONDS = 30;
@@ -13,17 +13,16 @@ const QUOTED_LINES = 50;
 const READY = 'POLYQUEUE_URL=';
 const NOTICE = 'POLYQUEUE_NOTICE=';
 const CONTAINER_PORT = '9324';
-const WINDOWS = process.platform === 'win32';
 
 /**
- * Starts a container from POLYQUEUE_IMAGE, or else leases a server from POLYQUEUE_JAR or the installed jar. Either
+ * Starts a container from POLYQUEUE_IMAGE, or else leases a server from the jar that findJar provides. Either
  * child process exits when its standard input is closed, which also happens if this process is killed. The jar usually
  * keeps its server for the next run.
  */
 async function startServer(env) {
   const image = env.POLYQUEUE_IMAGE;
   const container = `polyqueue-${randomUUID()}`;
-  const [program, ...args] = image ? containerCommand(image, container) : jarCommand(env);
+  const [program, ...args] = image ? containerCommand(image, container) : await jarCommand(env);
   if (image) notify(`Polyqueue is starting a container of ${image}`);
   // Detached, so that it can clean up when the whole process group of the tests is killed
   const child = spawn(program, args, { env, detached: true, windowsHide: true });
@@ -78,16 +77,9 @@ function awaitUrl(child, needed) {
   }).finally(() => clearTimeout(deadline));
 }
 
-function jarCommand(env) {
-  const cache = (WINDOWS ? env.LOCALAPPDATA : env.XDG_CACHE_HOME) || path.join(homedir(), '.cache');
-  const jar = env.POLYQUEUE_JAR || path.join(cache, 'polyqueue', 'polyqueue.jar');
-  if (!existsSync(jar)) {
-    throw new Error(
-      `There is no Polyqueue server at ${jar}. Run scripts/install.sh in a checkout of Polyqueue,` +
-        ' or set POLYQUEUE_JAR, POLYQUEUE_IMAGE or POLYQUEUE_URL',
-    );
-  }
+async function jarCommand(env) {
   const java = env.JAVA_HOME ? path.join(env.JAVA_HOME, 'bin', 'java') : 'java';
+  const jar = await findJar(java, env, notify);
   return [java, '-XX:TieredStopAtLevel=1', '-jar', jar, 'lease'];
 }
 

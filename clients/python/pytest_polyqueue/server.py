@@ -9,7 +9,8 @@ import threading
 import time
 import uuid
 from collections.abc import Callable
-from pathlib import Path
+
+from .jar import find_jar
 
 START_SECONDS = 300
 STOP_SECONDS = 30
@@ -20,7 +21,7 @@ CONTAINER_PORT = "9324"
 
 
 class Server:
-    """A container of ``POLYQUEUE_IMAGE``, or else a lease from ``POLYQUEUE_JAR`` or from the installed jar.
+    """A container of ``POLYQUEUE_IMAGE``, or else a lease from the jar that ``find_jar`` provides.
 
     Either ends when its standard input is closed, which also happens if this process is killed. The jar usually keeps
     its server for the next run.
@@ -35,7 +36,7 @@ class Server:
     def __init__(self, notify: Callable[[str], None]) -> None:
         image = os.environ.get("POLYQUEUE_IMAGE")
         container = f"polyqueue-{uuid.uuid4()}"
-        command = _container_command(image, container) if image else _jar_command()
+        command = _container_command(image, container) if image else _jar_command(notify)
         if image:
             notify(f"Polyqueue is starting a container of {image}")
         try:
@@ -99,15 +100,10 @@ class Server:
             self._process.wait()
 
 
-def _jar_command() -> list[str]:
-    jar = Path(os.environ.get("POLYQUEUE_JAR") or _cache_directory() / "polyqueue" / "polyqueue.jar")
-    if not jar.is_file():
-        raise RuntimeError(
-            f"There is no Polyqueue server at {jar}. Run scripts/install.sh in a checkout of Polyqueue,"
-            " or set POLYQUEUE_JAR, POLYQUEUE_IMAGE or POLYQUEUE_URL"
-        )
+def _jar_command(notify: Callable[[str], None]) -> list[str]:
     home = os.environ.get("JAVA_HOME")
     java = os.path.join(home, "bin", "java") if home else "java"
+    jar = find_jar(java, notify)
     return [java, "-XX:TieredStopAtLevel=1", "-jar", str(jar), "lease"]
 
 
@@ -118,7 +114,3 @@ def _container_command(image: str, name: str) -> list[str]:
         image,
         *("--polyqueue.ephemeral=true", "--server.address=0.0.0.0", f"--polyqueue.port={CONTAINER_PORT}"),
     ]
-
-
-def _cache_directory() -> Path:
-    return Path(os.environ.get("LOCALAPPDATA" if os.name == "nt" else "XDG_CACHE_HOME") or Path.home() / ".cache")

@@ -4,15 +4,12 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Slow;
-import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.jar.JarEntry;
-import java.util.jar.JarFile;
-import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -37,7 +34,7 @@ class JUnitExtensionIT {
     @BeforeAll
     @Timeout(value = 11, unit = MINUTES) // a first start without a class archive, beside the fault test
     static void runSamples() throws IOException, InterruptedException {
-        damageCachedJar();
+        installServer();
         output = run(LOG, Map.of("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "true"), "all");
     }
 
@@ -55,7 +52,7 @@ class JUnitExtensionIT {
         Map<String, String> variables = builder.environment();
         variables.keySet().removeIf(name -> name.startsWith("POLYQUEUE_") || name.startsWith("AWS_"));
         variables.putAll(awsVariables);
-        variables.put("CLASSPATH", embeddedServer() + File.pathSeparator + System.getProperty("java.class.path"));
+        variables.put("CLASSPATH", System.getProperty("java.class.path"));
         variables.put("XDG_CACHE_HOME", directory.toString());
         variables.put("LOCALAPPDATA", directory.toString());
         variables.put("POLYQUEUE_EPHEMERAL", "true");
@@ -69,27 +66,11 @@ class JUnitExtensionIT {
         return Files.readString(log);
     }
 
-    /** Like the artifact with the classifier {@code embedded}, but the jar in it only refers to the server's classes. */
-    private static Path embeddedServer() throws IOException {
-        Path jar = directory.resolve("server.jar");
-        if (Files.exists(jar)) {
-            return jar;
-        }
-        try (JarOutputStream outer = new JarOutputStream(Files.newOutputStream(jar))) {
-            outer.putNextEntry(new JarEntry("polyqueue.jar"));
-            ThinJar.writeTo(outer);
-        }
-        return jar;
-    }
-
-    /** Leaves a copy with the right name and size in the cache, which the client must replace. */
-    private static void damageCachedJar() throws IOException {
-        try (JarFile outer = new JarFile(embeddedServer().toFile())) {
-            JarEntry jar = outer.getJarEntry("polyqueue.jar");
-            Path entries = Files.createDirectories(directory.resolve("polyqueue/entries"));
-            Files.write(
-                    entries.resolve("embedded-" + Long.toHexString(jar.getCrc()) + ".jar"),
-                    new byte[(int) jar.getSize()]);
+    /** Puts a jar where {@code scripts/install.sh} does. */
+    private static void installServer() throws IOException {
+        Path cache = Files.createDirectories(directory.resolve("polyqueue"));
+        try (OutputStream jar = Files.newOutputStream(cache.resolve("polyqueue.jar"))) {
+            ThinJar.writeTo(jar);
         }
     }
 

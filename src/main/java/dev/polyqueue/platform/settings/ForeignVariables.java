@@ -18,6 +18,7 @@ public final class ForeignVariables {
             // Settings of the test clients, which often share a shell or a CI job with the server
             "POLYQUEUE_URL",
             "POLYQUEUE_JAR",
+            "POLYQUEUE_DOWNLOAD_URL",
             "POLYQUEUE_IMAGE",
             "POLYQUEUE_KEEP_SECONDS",
             "POLYQUEUE_TIMEOUT",

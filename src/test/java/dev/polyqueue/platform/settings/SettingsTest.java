@@ -221,7 +221,7 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"URL", "JAR", "IMAGE", "TIMEOUT", "RESET_TIMEOUT"})
+    @CsvSource({"URL", "JAR", "DOWNLOAD_URL", "IMAGE", "TIMEOUT", "RESET_TIMEOUT"})
     void variablesOfTheClientsAreIgnored(String name) {
         assertThat(SETTINGS.check(variables(Map.of("POLYQUEUE_" + name, "any value"))))
                 .isEmpty();

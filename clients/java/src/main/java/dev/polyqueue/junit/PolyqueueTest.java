@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * </pre>
  *
  * <p>The server comes from the first of these that is available: the running server at {@code POLYQUEUE_URL}, the image
- * {@code POLYQUEUE_IMAGE}, the jar {@code POLYQUEUE_JAR}, or the jar that this library depends on. System properties
+ * {@code POLYQUEUE_IMAGE}, the jar {@code POLYQUEUE_JAR}, or the jar of this library's release. System properties
  * such as {@code polyqueue.url} take precedence over these variables. All tests in a JVM share the server. One started
  * from a jar is kept for the next run, unless {@code CI} or {@code POLYQUEUE_EPHEMERAL} is set.
  *

@@ -1,103 +1,67 @@
 package dev.polyqueue.junit;
 
+import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.JarURLConnection;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.jar.JarEntry;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedInputStream;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
- * Finds the server's executable jar. This library depends on an artifact that contains only that jar. Java cannot run a
- * nested jar, so it is copied to the user's cache directory once. The server deletes the copy after 30 days without
- * use, like its own cache entries.
+ * Finds the server's executable jar: {@code POLYQUEUE_JAR}, or else the jar of this library's release. A library that
+ * was built from a checkout has no release, and uses the jar that {@code scripts/install.sh} has installed.
  */
 final class ServerJar {
-
-    private static final String RESOURCE = "/polyqueue.jar";
 
     private ServerJar() {}
 
     static Path find() {
-        return TestSettings.find("jar").map(ServerJar::existing).orElseGet(ServerJar::embedded);
+        Optional<String> configured = TestSettings.find("jar");
+        if (configured.isPresent()) {
+            return existing(Path.of(configured.get()), "Correct POLYQUEUE_JAR, or unset it");
+        }
+        Optional<ServerDownload> download = ServerDownload.ofThisRelease();
+        if (download.isPresent()) {
+            return download.get().into(downloadDirectory(cacheDirectory()), System.err::println);
+        }
+        return existing(
+                cacheDirectory().resolve("polyqueue.jar"),
+                "Run scripts/install.sh in a checkout of Polyqueue, or set POLYQUEUE_JAR, POLYQUEUE_IMAGE or"
+                        + " POLYQUEUE_URL");
     }
 
-    private static Path existing(String name) {
-        Path jar = Path.of(name).toAbsolutePath();
+    private static Path existing(Path file, String advice) {
+        Path jar = file.toAbsolutePath();
         if (!Files.isRegularFile(jar)) {
-            throw new IllegalStateException("POLYQUEUE_JAR is " + jar + ", but there is no such file");
+            throw new IllegalStateException("There is no Polyqueue server at " + jar + ". " + advice);
         }
         return jar;
     }
 
-    private static Path embedded() {
-        URL resource = ServerJar.class.getResource(RESOURCE);
+    /** A temporary directory if the cache cannot be used, as for a user without a home directory in a container. */
+    static Path downloadDirectory(Path cache) {
+        Path entries = cache.resolve("entries");
+        if (entries.isAbsolute()) {
+            entries.toFile().mkdirs();
+            if (Files.isDirectory(entries) && Files.isWritable(entries)) {
+                return entries;
+            }
+        }
         try {
-            if (resource == null || !(resource.openConnection() instanceof JarURLConnection entry)) {
-                throw new IllegalStateException("The server, dev.polyqueue:polyqueue:jar:embedded, is not on the class"
-                        + " path. Do not exclude it, or set POLYQUEUE_URL, POLYQUEUE_IMAGE or POLYQUEUE_JAR");
-            }
-            Path jar = cached(entry);
-            if (jar == null) {
-                jar = Files.createTempFile("polyqueue-", ".jar");
-                jar.toFile().deleteOnExit();
-                copy(entry, jar);
-            }
-            return jar;
+            Path temporary = Files.createTempDirectory("polyqueue-");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> deleteWithFiles(temporary.toFile())));
+            return temporary;
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot unpack " + resource + ": " + e, e);
+            throw new UncheckedIOException("Cannot write to " + entries + ", nor to a temporary directory", e);
         }
     }
 
-    /** Null if the cache cannot be used, as for a user without a home directory in a container. */
-    private static @Nullable Path cached(JarURLConnection entry) {
-        Path entries = cacheDirectory().resolve("entries");
-        if (!entries.isAbsolute()) {
-            return null;
+    private static void deleteWithFiles(File directory) {
+        for (File file : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
+            file.delete();
         }
-        try {
-            JarEntry original = entry.getJarEntry();
-            Path jar = Files.createDirectories(entries)
-                    .resolve("embedded-" + Long.toHexString(original.getCrc()) + ".jar");
-            if (!Files.exists(jar) || checksum(jar) != original.getCrc()) {
-                copyAtomically(entry, jar);
-            }
-            return jar.toFile().setLastModified(System.currentTimeMillis()) ? jar : null;
-        } catch (IOException e) {
-            return null;
-        }
-    }
-
-    private static long checksum(Path file) throws IOException {
-        try (CheckedInputStream content = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
-            content.transferTo(OutputStream.nullOutputStream());
-            return content.getChecksum().getValue();
-        }
-    }
-
-    private static void copy(JarURLConnection entry, Path file) throws IOException {
-        try (InputStream content = entry.getInputStream();
-                OutputStream copy = Files.newOutputStream(file)) {
-            content.transferTo(copy);
-        }
-    }
-
-    /** Copies to a temporary file and renames it, because other JVMs may be doing the same. */
-    private static void copyAtomically(JarURLConnection entry, Path jar) throws IOException {
-        Path incomplete = Files.createTempFile(jar.getParent(), "embedded-", ".part");
-        try {
-            copy(entry, incomplete);
-            Files.move(incomplete, jar, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(incomplete);
-        }
+        directory.delete();
     }
 
     /** Must match the directory of the server's {@code UserCache}. */

@@ -1,0 +1,164 @@
+package dev.polyqueue.junit;
+
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import com.grack.nanojson.JsonParserException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Downloads a release's jar for one platform. {@code scripts/release.sh} describes the jars in {@code release.json}.
+ * The clients for Python and Node do the same, and share the downloaded file.
+ *
+ * @param size in bytes
+ * @param sha256 in hexadecimal digits
+ * @param maxSilence how long to wait for the connection, and for each part of the response
+ * @param maxDuration how long the whole download may take
+ */
+record ServerDownload(String url, long size, String sha256, Duration maxSilence, Duration maxDuration) {
+
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(60);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(900);
+    private static final int PROGRESS_STEPS = 10;
+    private static final int BUFFER_SIZE = 1 << 16;
+
+    /** Empty if this library was built from a checkout. */
+    static Optional<ServerDownload> ofThisRelease() {
+        try (InputStream json = ServerDownload.class.getResourceAsStream("release.json")) {
+            if (json == null) {
+                return Optional.empty();
+            }
+            String platform = platform(System.getProperty("os.name"), System.getProperty("os.arch"));
+            return Optional.of(of(JsonParser.object().from(json), platform, TestSettings.find("download-url")));
+        } catch (IOException | JsonParserException e) {
+            throw new IllegalStateException("Cannot read release.json of polyqueue-junit", e);
+        }
+    }
+
+    static ServerDownload of(JsonObject release, String platform, Optional<String> mirror) {
+        JsonObject jar = release.getObject("jars").getObject(platform);
+        if (jar == null) {
+            throw new IllegalStateException(
+                    "Polyqueue has no server for " + platform + ". Set POLYQUEUE_IMAGE or POLYQUEUE_URL");
+        }
+        String base = mirror.orElse(release.getString("url")).replaceFirst("/+$", "");
+        return new ServerDownload(
+                base + "/" + jar.getString("path"),
+                jar.getLong("size"),
+                jar.getString("sha256"),
+                MAX_SILENCE,
+                MAX_DURATION);
+    }
+
+    static String platform(String osName, String osArch) {
+        String system = osName.toLowerCase(Locale.ROOT).replaceFirst(" .*", "");
+        return system + "-" + osArch.replace("x86_64", "amd64").replace("aarch64", "arm64");
+    }
+
+    /**
+     * Returns the jar in the directory, and downloads it first if it is missing or damaged.
+     *
+     * @param notices shows the user a line
+     * @throws IllegalStateException if the download fails, or has another checksum
+     */
+    Path into(Path directory, Consumer<String> notices) {
+        Path jar = directory.resolve(url.substring(url.lastIndexOf('/') + 1));
+        if (isIntact(jar)) {
+            jar.toFile().setLastModified(System.currentTimeMillis()); // the server removes what is unused for 30 days
+            return jar;
+        }
+        notices.accept("Polyqueue is downloading its server (" + size / 1_000_000 + " MB) from " + url);
+        try {
+            replace(jar, notices);
+        } catch (IOException | IllegalArgumentException e) {
+            // Another run may have succeeded meanwhile, and Windows cannot replace a jar that is running
+            if (!isIntact(jar)) {
+                throw new IllegalStateException(
+                        "Cannot download " + url + " to " + directory + ": " + e
+                                + ". Set POLYQUEUE_DOWNLOAD_URL to a mirror, or POLYQUEUE_JAR to a copy of that file",
+                        e);
+            }
+        }
+        return jar;
+    }
+
+    /** Writes a temporary file and renames it, because other runs may be doing the same. */
+    private void replace(Path jar, Consumer<String> notices) throws IOException {
+        Path incomplete = Files.createTempFile(jar.getParent(), "polyqueue-", ".part");
+        try {
+            try (InputStream response = open();
+                    OutputStream file = Files.newOutputStream(incomplete)) {
+                copy(response, file, notices);
+            }
+            if (!isIntact(incomplete)) {
+                throw new IOException("its SHA-256 checksum is not " + sha256);
+            }
+            Files.move(incomplete, jar, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(incomplete);
+        }
+    }
+
+    /** Avoids HttpClient, which has no timeout for a response that stalls. */
+    private InputStream open() throws IOException {
+        URLConnection connection = URI.create(url).toURL().openConnection();
+        connection.setConnectTimeout((int) maxSilence.toMillis());
+        connection.setReadTimeout((int) maxSilence.toMillis());
+        if (connection instanceof HttpURLConnection http && http.getResponseCode() != HttpURLConnection.HTTP_OK) {
+            int status = http.getResponseCode();
+            http.disconnect();
+            throw new IOException("HTTP status " + status);
+        }
+        return connection.getInputStream();
+    }
+
+    private void copy(InputStream response, OutputStream file, Consumer<String> notices) throws IOException {
+        long start = System.nanoTime();
+        byte[] buffer = new byte[BUFFER_SIZE];
+        long received = 0;
+        long shownSteps = 0;
+        for (int count = response.read(buffer); count >= 0; count = response.read(buffer)) {
+            received += count;
+            if (received > size) {
+                throw new IOException("it is larger than " + size + " bytes");
+            }
+            if (System.nanoTime() - start > maxDuration.toNanos()) {
+                throw new IOException("it takes more than " + maxDuration.toSeconds() + " s");
+            }
+            file.write(buffer, 0, count);
+            if (received * PROGRESS_STEPS / size > shownSteps) {
+                shownSteps = received * PROGRESS_STEPS / size;
+                notices.accept("Polyqueue has downloaded " + received * 100 / size + "%");
+            }
+        }
+    }
+
+    private boolean isIntact(Path file) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            try (InputStream content = new DigestInputStream(Files.newInputStream(file), digest)) {
+                content.transferTo(OutputStream.nullOutputStream());
+            }
+            return HexFormat.of().formatHex(digest.digest()).equals(sha256);
+        } catch (IOException e) {
+            return false;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

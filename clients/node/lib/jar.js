@@ -1,0 +1,132 @@
+'use strict';
+// Finds or downloads the server's jar. The clients for Java and Python do the same, and share the downloaded file.
+
+const { spawnSync } = require('node:child_process');
+const { createHash, randomUUID } = require('node:crypto');
+const { createReadStream, existsSync } = require('node:fs');
+const fs = require('node:fs/promises');
+const { homedir } = require('node:os');
+const path = require('node:path');
+
+/** scripts/release.sh adds this file, which describes the release's jars. */
+const RELEASE = path.join(__dirname, 'release.json');
+const DOWNLOAD_SECONDS = 900;
+const SILENCE_SECONDS = 60;
+const MAX_REDIRECTS = 10;
+const PROGRESS_STEPS = 10;
+
+/**
+ * Resolves to POLYQUEUE_JAR, or else to the jar of this package's release, which is downloaded once. A package that was
+ * built from a checkout has no release, and uses the jar that scripts/install.sh has installed.
+ */
+async function findJar(java, env, notify) {
+  if (env.POLYQUEUE_JAR) return existing(env.POLYQUEUE_JAR, 'Correct POLYQUEUE_JAR, or unset it');
+  const caches = (process.platform === 'win32' ? env.LOCALAPPDATA : env.XDG_CACHE_HOME) || path.join(homedir(), '.cache');
+  const cache = path.join(caches, 'polyqueue');
+  if (!existsSync(RELEASE)) {
+    return existing(
+      path.join(cache, 'polyqueue.jar'),
+      'Run scripts/install.sh in a checkout of Polyqueue, or set POLYQUEUE_JAR, POLYQUEUE_IMAGE or POLYQUEUE_URL',
+    );
+  }
+  const release = JSON.parse(await fs.readFile(RELEASE, 'utf8'));
+  const platform = platformOf(java, env);
+  const jar = release.jars[platform];
+  if (!jar) throw new Error(`Polyqueue has no server for ${platform}. Set POLYQUEUE_IMAGE or POLYQUEUE_URL`);
+  const base = (env.POLYQUEUE_DOWNLOAD_URL || release.url).replace(/\/+$/, '');
+  return download({ url: `${base}/${jar.path}`, size: jar.size, sha256: jar.sha256 }, path.join(cache, 'entries'), { env, notify });
+}
+
+function existing(jar, advice) {
+  if (!existsSync(jar)) throw new Error(`There is no Polyqueue server at ${jar}. ${advice}`);
+  return jar;
+}
+
+/** Asks Java, because Node may be built for another processor, as under Rosetta. */
+function platformOf(java, env) {
+  const options = { env, encoding: 'utf8', timeout: 60_000, windowsHide: true };
+  const { stderr } = spawnSync(java, ['-XshowSettings:properties', '-version'], options);
+  const [system, processor] = [/os\.name = (\S+)/, /os\.arch = (\S+)/].map((setting) => stderr?.match(setting)?.[1]);
+  if (!system || !processor) throw new Error(`Cannot run ${java}. Polyqueue needs Java 17 or later, or POLYQUEUE_URL`);
+  return `${system.toLowerCase()}-${processor.replace('x86_64', 'amd64').replace('aarch64', 'arm64')}`;
+}
+
+async function download({ url, size, sha256 }, directory, options) {
+  const jar = path.join(directory, url.split('/').pop());
+  if ((await checksum(jar)) === sha256) {
+    await fs.utimes(jar, new Date(), new Date()).catch(() => {}); // the server removes what is unused for 30 days
+    return jar;
+  }
+  options.notify(`Polyqueue is downloading its server (${Math.floor(size / 1e6)} MB) from ${url}`);
+  const incomplete = path.join(directory, `polyqueue-${randomUUID()}.part`); // other runs may be downloading too
+  try {
+    await fs.mkdir(directory, { recursive: true });
+    await fs.writeFile(incomplete, chunks(url, size, options));
+    if ((await checksum(incomplete)) !== sha256) throw new Error(`its SHA-256 checksum is not ${sha256}`);
+    await fs.rename(incomplete, jar);
+  } catch (error) {
+    // Another run may have succeeded meanwhile, and Windows cannot replace a jar that is running
+    if ((await checksum(jar)) !== sha256) {
+      throw new Error(
+        `Cannot download ${url} to ${directory}: ${error.message || error.code}.` +
+          ' Set POLYQUEUE_DOWNLOAD_URL to a mirror, or POLYQUEUE_JAR to a copy of that file',
+      );
+    }
+  } finally {
+    await fs.unlink(incomplete).catch(() => {});
+  }
+  return jar;
+}
+
+async function* chunks(url, size, { env, notify, silenceSeconds = SILENCE_SECONDS, downloadSeconds = DOWNLOAD_SECONDS }) {
+  const abort = new AbortController();
+  const abortAfter = (seconds, problem) => setTimeout(() => abort.abort(new Error(problem)), seconds * 1000);
+  const deadline = abortAfter(downloadSeconds, `it takes more than ${downloadSeconds} s`);
+  const silence = abortAfter(silenceSeconds, `nothing has arrived for ${silenceSeconds} s`);
+  let received = 0;
+  let shownSteps = 0;
+  try {
+    for await (const chunk of await get(new URL(url), env, abort.signal)) {
+      silence.refresh();
+      received += chunk.length;
+      if (received > size) throw new Error(`it is larger than ${size} bytes`);
+      yield chunk;
+      const steps = Math.floor((received * PROGRESS_STEPS) / size);
+      if (steps > shownSteps) notify(`Polyqueue has downloaded ${Math.floor((received * 100) / size)}%`);
+      shownSteps = steps;
+    }
+  } catch (error) {
+    throw abort.signal.reason ?? error;
+  } finally {
+    clearTimeout(deadline);
+    clearTimeout(silence);
+  }
+}
+
+/** Avoids fetch, which uses a proxy only if Node was started with an option. Node 20 ignores proxyEnv. */
+async function get(url, env, signal, redirects = 0) {
+  const http = require(url.protocol === 'https:' ? 'node:https' : 'node:http');
+  const agent = new http.Agent({ proxyEnv: env });
+  const response = await new Promise((resolve, reject) => {
+    signal.addEventListener('abort', reject); // a request ignores the signal while a proxy is connecting it
+    http.get(url, { agent, signal }, resolve).on('error', reject);
+  });
+  const { statusCode, headers } = response;
+  if (statusCode === 200) return response;
+  response.destroy();
+  if (!headers.location || redirects === MAX_REDIRECTS) throw new Error(`HTTP status ${statusCode}`);
+  return get(new URL(headers.location, url), env, signal, redirects + 1);
+}
+
+/** Resolves to undefined if the file cannot be read. */
+async function checksum(file) {
+  const hash = createHash('sha256');
+  try {
+    for await (const chunk of createReadStream(file)) hash.update(chunk);
+  } catch {
+    return undefined;
+  }
+  return hash.digest('hex');
+}
+
+module.exports = { findJar, download, DOWNLOAD_SECONDS };

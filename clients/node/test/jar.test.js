@@ -1,0 +1,123 @@
+// The download of a release's jar. scripts/release.sh tries it with the real files.
+const assert = require('node:assert');
+const { createHash, randomBytes } = require('node:crypto');
+const { once } = require('node:events');
+const fs = require('node:fs');
+const http = require('node:http');
+const path = require('node:path');
+const { test } = require('node:test');
+const { createProject } = require('./support');
+
+const JAR = randomBytes(300_000);
+const DESCRIPTION = { path: 'v1/server.jar', size: JAR.length, sha256: createHash('sha256').update(JAR).digest('hex') };
+
+/** The part of the path before the version says how to answer. */
+const ANSWERS = {
+  releases: (response) => response.writeHead(302, { location: '/mirror/v1/server.jar' }).end(),
+  mirror: (response) => response.end(JAR),
+  altered: (response) => response.end(Buffer.alloc(JAR.length)),
+  larger: (response) => response.end(Buffer.alloc(JAR.length + 1)),
+  missing: (response) => response.writeHead(404).end(),
+  silent: () => {},
+  stalled: (response) => response.write(JAR.subarray(0, 1000)),
+};
+
+/** Installs the package as a release that has a jar for a Mac, and starts its download page. */
+async function createRelease(t, java = "printf '    os.arch = aarch64\\n    os.name = Mac OS X\\n' >&2") {
+  const requests = [];
+  const notices = [];
+  const site = http.createServer((request, response) => {
+    requests.push(request.url);
+    ANSWERS[request.url.split('/').at(-3)](response);
+  });
+  await once(site.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => site.close().closeAllConnections());
+  const url = `http://127.0.0.1:${site.address().port}`;
+  const { directory } = createProject(t, {
+    java: `#!/bin/sh\n${java}`,
+    'node_modules/polyqueue-test/lib/release.json': JSON.stringify({ url: `${url}/releases`, jars: { 'mac-arm64': DESCRIPTION } }),
+  });
+  const { findJar, download } = require(path.join(directory, 'node_modules/polyqueue-test/lib/jar.js'));
+  const find = (env) => findJar(path.join(directory, 'java'), { XDG_CACHE_HOME: directory, ...env }, (line) => notices.push(line));
+  return { url, requests, notices, find, download, entries: path.join(directory, 'polyqueue', 'entries') };
+}
+
+test('the jar is downloaded once, with progress', async (t) => {
+  const { url, requests, notices, find, entries } = await createRelease(t);
+
+  assert.equal(await find(), path.join(entries, 'server.jar'));
+  assert.ok(fs.readFileSync(await find()).equals(JAR));
+
+  assert.deepEqual(requests, ['/releases/v1/server.jar', '/mirror/v1/server.jar']);
+  assert.ok(notices[0].endsWith(`${url}/releases/v1/server.jar`));
+  assert.ok(notices.length >= 4 && notices.length <= 11, notices.join());
+  assert.equal(notices.at(-1), 'Polyqueue has downloaded 100%');
+});
+
+test('a damaged jar is replaced from the mirror', async (t) => {
+  const { url, requests, find, entries } = await createRelease(t);
+  fs.mkdirSync(entries, { recursive: true });
+  fs.writeFileSync(path.join(entries, 'server.jar'), Buffer.alloc(JAR.length));
+
+  assert.ok(fs.readFileSync(await find({ POLYQUEUE_DOWNLOAD_URL: `${url}/mirror/` })).equals(JAR));
+  assert.deepEqual(requests, ['/mirror/v1/server.jar']);
+});
+
+if (process.allowedNodeEnvironmentFlags.has('--use-env-proxy')) {
+  test('a proxy is used', async (t) => {
+    const { url, requests, find } = await createRelease(t);
+
+    await find({ POLYQUEUE_DOWNLOAD_URL: 'http://downloads.invalid/mirror', http_proxy: url });
+
+    assert.deepEqual(requests, ['http://downloads.invalid/mirror/v1/server.jar']);
+  });
+}
+
+test('POLYQUEUE_JAR needs no network', async (t) => {
+  const { requests, find } = await createRelease(t);
+
+  assert.equal(await find({ POLYQUEUE_JAR: __filename }), __filename);
+  await assert.rejects(find({ POLYQUEUE_JAR: 'own.jar' }), /own.jar. Correct POLYQUEUE_JAR/);
+  assert.deepEqual(requests, []);
+});
+
+test('two runs can download at once', async (t) => {
+  const { find, entries } = await createRelease(t);
+
+  const [first, second] = await Promise.all([find(), find()]);
+
+  assert.equal(first, second);
+  assert.ok(fs.readFileSync(first).equals(JAR));
+  assert.deepEqual(fs.readdirSync(entries), ['server.jar']);
+});
+
+for (const [answer, limits, problem] of [
+  ['altered', {}, 'checksum is not'],
+  ['larger', {}, 'larger than 300000 bytes'],
+  ['missing', {}, 'HTTP status 404'],
+  ['silent', { silenceSeconds: 0.2 }, 'nothing has arrived for 0.2 s'],
+  ['stalled', { silenceSeconds: 0.2 }, 'nothing has arrived for 0.2 s'],
+  ['stalled', { downloadSeconds: 0.2 }, 'takes more than 0.2 s'],
+]) {
+  test(`a failed download is explained, and leaves nothing: ${answer}, ${problem}`, async (t) => {
+    const { url, download, entries } = await createRelease(t);
+
+    await assert.rejects(
+      download({ ...DESCRIPTION, url: `${url}/${answer}/v1/server.jar` }, entries, { env: {}, notify() {}, ...limits }),
+      new RegExp(`${url}/${answer}/.*${problem}.*POLYQUEUE_DOWNLOAD_URL.*POLYQUEUE_JAR`),
+    );
+    assert.deepEqual(fs.readdirSync(entries), []);
+  });
+}
+
+for (const [java, problem] of [
+  ['exit 1', /needs Java 17/],
+  ['echo os.arch = ppc64 os.name = AIX >&2', /no server for aix-ppc64/],
+]) {
+  test(`nothing is downloaded that cannot run: ${problem.source}`, async (t) => {
+    const { requests, find } = await createRelease(t, java);
+
+    await assert.rejects(find(), problem);
+    assert.deepEqual(requests, []);
+  });
+}

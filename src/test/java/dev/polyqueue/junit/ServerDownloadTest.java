@@ -1,0 +1,195 @@
+package dev.polyqueue.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The JUnit client's download of a release's jar. {@code scripts/release.sh} tries it with the real files. */
+class ServerDownloadTest {
+
+    private static final byte[] JAR = new byte[300_000];
+
+    static {
+        new Random(1).nextBytes(JAR);
+    }
+
+    @TempDir
+    Path directory;
+
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<String> notices = new CopyOnWriteArrayList<>();
+    private HttpServer site;
+    private JsonObject release;
+
+    @BeforeEach
+    void startSite() throws Exception {
+        site = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        site.setExecutor(task -> new Thread(task).start());
+        site.createContext("/", this::answer);
+        site.start();
+        String sha256 =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(JAR));
+        release = JsonParser.object().from("""
+                {"url": "%s", "jars": {"linux-amd64": {"path": "v1/server.jar", "size": %d, "sha256": "%s"}}}
+                """.formatted(url("releases"), JAR.length, sha256));
+    }
+
+    @AfterEach
+    void stopSite() {
+        site.stop(0);
+    }
+
+    /** The first part of the path says how to answer. */
+    private void answer(HttpExchange exchange) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        requests.add(path);
+        switch (path.replace("/v1/server.jar", "")) {
+            case "/releases" -> {
+                exchange.getResponseHeaders().add("Location", url("mirror/v1/server.jar"));
+                exchange.sendResponseHeaders(302, -1);
+                exchange.close();
+            }
+            case "/mirror" -> send(exchange, JAR);
+            case "/altered" -> send(exchange, new byte[JAR.length]);
+            case "/larger" -> send(exchange, new byte[JAR.length + 1]);
+            case "/silent" -> {}
+            case "/stalled" -> {
+                exchange.sendResponseHeaders(200, JAR.length);
+                exchange.getResponseBody().write(JAR, 0, JAR.length / 2);
+                exchange.getResponseBody().flush();
+            }
+            default -> {
+                exchange.sendResponseHeaders(404, -1);
+                exchange.close();
+            }
+        }
+    }
+
+    private static void send(HttpExchange exchange, byte[] content) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(200, content.length);
+            exchange.getResponseBody().write(content);
+        }
+    }
+
+    private String url(String path) {
+        return "http://127.0.0.1:" + site.getAddress().getPort() + "/" + path;
+    }
+
+    private ServerDownload fromMirror(String path) {
+        return ServerDownload.of(release, "linux-amd64", Optional.of(url(path)));
+    }
+
+    @Test
+    void theJarIsDownloadedOnceWithProgress() {
+        ServerDownload download = ServerDownload.of(release, "linux-amd64", Optional.empty());
+
+        Path jar = download.into(directory, notices::add);
+
+        assertThat(download.into(directory, notices::add)).isEqualTo(jar).hasBinaryContent(JAR);
+        assertThat(requests).containsExactly("/releases/v1/server.jar", "/mirror/v1/server.jar");
+        assertThat(notices).hasSizeBetween(4, 11).endsWith("Polyqueue has downloaded 100%");
+        assertThat(notices.get(0)).endsWith(url("releases/v1/server.jar"));
+    }
+
+    @Test
+    void aDamagedJarIsReplacedFromTheMirror() throws IOException {
+        Path jar = Files.write(directory.resolve("server.jar"), new byte[JAR.length]);
+
+        assertThat(fromMirror("mirror/").into(directory, notices::add))
+                .isEqualTo(jar)
+                .hasBinaryContent(JAR);
+        assertThat(requests).containsExactly("/mirror/v1/server.jar");
+    }
+
+    @Test
+    void twoRunsCanDownloadAtOnce() {
+        Phaser inStep = new Phaser(2);
+        Runnable run = () -> {
+            try {
+                fromMirror("mirror").into(directory, notice -> inStep.arriveAndAwaitAdvance());
+            } finally {
+                inStep.forceTermination();
+            }
+        };
+
+        CompletableFuture<Void> other = CompletableFuture.runAsync(run, task -> new Thread(task).start());
+        run.run();
+        other.join();
+
+        assertThat(requests).hasSize(2);
+        assertThat(directory.toFile().list()).containsExactly("server.jar");
+        assertThat(directory.resolve("server.jar")).hasBinaryContent(JAR);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "altered, PT60S, PT60S, checksum is not",
+        "larger, PT60S, PT60S, larger than 300000 bytes",
+        "missing, PT60S, PT60S, HTTP status 404",
+        "silent, PT0.2S, PT60S, timed out",
+        "stalled, PT0.2S, PT60S, timed out",
+        "mirror, PT60S, PT0S, takes more than 0 s"
+    })
+    void aFailedDownloadIsExplainedAndLeavesNothing(
+            String path, Duration maxSilence, Duration maxDuration, String problem) {
+        ServerDownload usual = fromMirror(path);
+        ServerDownload download =
+                new ServerDownload(usual.url(), usual.size(), usual.sha256(), maxSilence, maxDuration);
+
+        assertThatThrownBy(() -> download.into(directory, notices::add))
+                .hasMessageContainingAll(url(path), problem, "POLYQUEUE_DOWNLOAD_URL", "POLYQUEUE_JAR");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Linux, amd64, linux-amd64",
+        "Linux, aarch64, linux-arm64",
+        "Mac OS X, x86_64, mac-amd64",
+        "Mac OS X, aarch64, mac-arm64",
+        "Windows 11, amd64, windows-amd64"
+    })
+    void platformsHaveTheNamesOfTheRelease(String osName, String osArch, String platform) throws IOException {
+        assertThat(ServerDownload.platform(osName, osArch)).isEqualTo(platform);
+        assertThat(Files.readString(Path.of("scripts", "release.sh"))).contains(platform + ":");
+    }
+
+    @Test
+    void aPlatformWithoutAJarIsNamed() {
+        assertThatThrownBy(() -> ServerDownload.of(release, "aix-ppc64", Optional.empty()))
+                .hasMessageContaining("no server for aix-ppc64");
+    }
+
+    @Test
+    void aCacheThatCannotBeWrittenIsReplacedByATemporaryDirectory() throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
+
+        assertThat(ServerJar.downloadDirectory(directory)).isEqualTo(directory.resolve("entries"));
+        assertThat(ServerJar.downloadDirectory(file)).isEmptyDirectory();
+    }
+}
