@@ -84,7 +84,7 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: '3.14'
-      - run: pip install build 'flit_core<5' twine pytest boto3
+      - run: pip install build 'flit_core<4' twine pytest boto3
       - run: scripts/release.sh "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@v7
         with:

@@ -10,7 +10,6 @@ here=$(cd "$(dirname "$0")" && pwd)
 version=$(ls "$release/maven/dev/polyqueue/polyqueue-junit")
 scratch=$(mktemp -d)
 site=$scratch/site
-log=$scratch/log
 stand_ins=
 
 clean_up() {
@@ -21,7 +20,7 @@ clean_up() {
 
 # check <what> <function>: shows its output only if it fails
 check() {
-  local code
+  local code log=$scratch/$2.log
   set +e
   (
     set -ex
@@ -44,7 +43,7 @@ mkfifo address
 python3 "$here/stand-ins.py" "$site" > address 2> requests &
 stand_ins=$!
 read -r -t 60 url < address
-export POLYQUEUE_DOWNLOAD_URL=$url/download POLYQUEUE_EPHEMERAL=true
+export POLYQUEUE_EPHEMERAL=true
 
 publish_on_central() {
   export CENTRAL_URL=$url/central CENTRAL_USERNAME=rehearsal CENTRAL_PASSWORD=rehearsal GPG_PASSPHRASE=rehearsal GPG_KEY
@@ -65,44 +64,57 @@ publish_the_rest() {
   python3 -m twine check --strict "$release"/pypi/*
   mkdir "$site/pypi" "$site/assets"
   ln -s "$release/pypi" "$site/pypi/pytest-polyqueue"
-  ln -s "$release/github" "$site/assets/v$version"
+  local project
+  for project in java python node; do
+    mkdir "$site/assets/$project"
+    ln -s "$release/github" "$site/assets/$project/v$version"
+  done
 }
 
-# first_test <project> <downloads> <command...>: each project has its own cache, so that each client must download the server
+# first_test <project> <command...>: each project has its own cache and mirror, from which it must have downloaded exactly once
 first_test() {
-  local before
-  before=$(grep -c 'GET /assets/' "$scratch/requests" || true)
-  (cd "$scratch/projects/$1" && XDG_CACHE_HOME=$scratch/cache-$1 timeout 1200 "${@:3}") 2>&1 | tee "$scratch/output"
-  (($(grep -c 'GET /assets/' "$scratch/requests") == before + $2))
-  (($2 == 0)) || grep -q 'Polyqueue has downloaded 100%' "$scratch/output"
+  (cd "projects/$1" && XDG_CACHE_HOME=$scratch/cache-$1 POLYQUEUE_DOWNLOAD_URL=$url/download/$1 timeout 1200 "${@:2}") 2>&1 |
+    tee -a "$1.output"
+  [[ $(grep -c "GET /assets/$1/" requests) == 1 ]]
+  grep -q 'Polyqueue has downloaded 100%' "$1.output"
 }
 
 with_maven() {
-  first_test java 1 mvn -B -ntp -Dmaven.repo.local="$scratch/m2" -Drelease.repository="$url/maven" -Drelease.version="$version" \
+  first_test java mvn -B -ntp -Dmaven.repo.local="$scratch/m2" -Drelease.repository="$url/maven" -Drelease.version="$version" \
     -DfailIfNoTests test
 }
 
 with_gradle() {
-  first_test java 0 gradle --no-daemon --console plain -PreleaseRepository="$url/maven" -PreleaseVersion="$version" test
-  grep -q 'PASSED' "$scratch/output"
+  first_test java gradle --no-daemon --console plain -PreleaseRepository="$url/maven" -PreleaseVersion="$version" test
+  grep -q PASSED java.output
 }
 
 with_pytest() {
   python3 -m pip install --no-deps --pre --index-url "$url/pypi" --target "$scratch/site-packages" pytest-polyqueue
-  PYTHONPATH=$scratch/site-packages first_test python 1 python3 -m pytest
+  PYTHONPATH=$scratch/site-packages first_test python python3 -m pytest
 }
 
 with_node() {
   npm install --prefix projects/node --no-audit --no-fund
   npm install --prefix projects/node --no-audit --no-fund --save-dev --registry "$url/npm/" polyqueue-test
-  first_test node 1 node --test --test-reporter tap first.test.mjs
-  grep -qx '# pass 1' "$scratch/output"
+  first_test node node --test --test-reporter tap first.test.mjs
+  grep -qx '# pass 1' node.output
 }
 
 check 'the Maven files are signed, and published on the stand-in for Maven Central' publish_on_central
 check 'the other files are published on the stand-ins for npm, PyPI and the download page' publish_the_rest
-check 'a first test with Maven' with_maven
-check 'a first test with Gradle, which finds the server downloaded' with_gradle
-check 'a first test with pytest' with_pytest
-check 'a first test with Node' with_node
+{
+  check 'a first test with Maven' with_maven
+  check 'a first test with Gradle, which finds the server downloaded' with_gradle
+} &
+languages=($!)
+check 'a first test with pytest' with_pytest &
+languages+=($!)
+check 'a first test with Node' with_node &
+languages+=($!)
+status=0
+for language in "${languages[@]}"; do
+  wait "$language" || status=1
+done
+((status == 0))
 echo "Polyqueue $version is rehearsed"
