@@ -76,10 +76,6 @@ export class ComposePanel extends Component {
 
   change = changes => this.setState({ ...changes, sent: undefined, problem: undefined });
 
-  changeAttribute(i, changes) {
-    this.change({ attributes: this.state.attributes.map((each, j) => i === j ? { ...each, ...changes } : each) });
-  }
-
   /** The message as the server expects it. Empty fields are absent. */
   message() {
     const { body, isEncoded, attributes } = this.state;
@@ -138,7 +134,7 @@ export class ComposePanel extends Component {
           queue.api === 'MNS' && label({ class: 'check', title: 'Alibaba’s SDKs expect that' },
             input({ type: 'checkbox', checked: isEncoded, onChange: event => this.change({ isEncoded: event.target.checked }) }),
             'Send as Base64')),
-        this.attributes(queue.attributeTypes),
+        attributeFields(this.state.attributes, queue.attributeTypes, this.change),
         div({ class: 'fields' }, queue.messageFields.map(name => this.field(name))),
         this.destination(),
         problem && p({ class: 'alarm', role: 'alert' }, problem),
@@ -161,25 +157,6 @@ export class ComposePanel extends Component {
         `${deadLetterSource ? 'and delete' : 'Delete'} the original as soon as the new one is stored`));
   }
 
-  attributes(types) {
-    const { attributes } = this.state;
-    const last = attributes.length;
-    return fieldset(legend('Attributes'),
-      attributes.map(({ name, type, value }, i) => div({ class: 'attribute', key: i },
-        input({ type: 'text', placeholder: 'Name', 'aria-label': `Name of attribute ${i + 1}`, value: name, spellcheck: false,
-          onInput: event => this.changeAttribute(i, { name: event.target.value }) }),
-        types.length > 0 && select({ 'aria-label': `Type of attribute ${i + 1}`, value: type,
-          onChange: event => this.changeAttribute(i, { type: event.target.value }) },
-          [...new Set([...types, type])].map(each => option({ value: each }, each))),
-        input({ type: 'text', placeholder: /^binary/i.test(type) ? 'Value in Base64' : 'Value', 'aria-label': `Value of attribute ${i + 1}`,
-          value, spellcheck: false, onInput: event => this.changeAttribute(i, { value: event.target.value }) }),
-        button({ type: 'button', class: 'quiet', 'aria-label': `Remove attribute ${i + 1}`, title: 'Remove',
-          onClick: () => this.change({ attributes: attributes.filter((_, j) => i !== j) }) }, '×'))),
-      button({ type: 'button', class: 'quiet add',
-        onClick: () => this.change({ attributes: [...attributes, { name: '', type: types[0], value: '' }] }) },
-        last ? '+ Add another' : '+ Add an attribute'));
-  }
-
   field(name) {
     const { delay, attributes } = this.props.queue;
     const [title, type] = FIELDS[name];
@@ -190,12 +167,32 @@ export class ComposePanel extends Component {
   }
 }
 
-function newId() {
+/** The fields for the attributes of a message. `change` gets an object with the new `attributes`. */
+export function attributeFields(attributes, types, change) {
+  const changeOne = (i, changes) => change({ attributes: attributes.map((each, j) => i === j ? { ...each, ...changes } : each) });
+  const last = attributes.length;
+  return fieldset(legend('Attributes'),
+    attributes.map(({ name, type, value }, i) => div({ class: 'attribute', key: i },
+      input({ type: 'text', placeholder: 'Name', 'aria-label': `Name of attribute ${i + 1}`, value: name, spellcheck: false,
+        onInput: event => changeOne(i, { name: event.target.value }) }),
+      types.length > 0 && select({ 'aria-label': `Type of attribute ${i + 1}`, value: type,
+        onChange: event => changeOne(i, { type: event.target.value }) },
+        [...new Set([...types, type])].map(each => option({ value: each }, each))),
+      input({ type: 'text', placeholder: /^binary/i.test(type) ? 'Value in Base64' : 'Value', 'aria-label': `Value of attribute ${i + 1}`,
+        value, spellcheck: false, onInput: event => changeOne(i, { value: event.target.value }) }),
+      button({ type: 'button', class: 'quiet', 'aria-label': `Remove attribute ${i + 1}`, title: 'Remove',
+        onClick: () => change({ attributes: attributes.filter((_, j) => i !== j) }) }, '×'))),
+    button({ type: 'button', class: 'quiet add',
+      onClick: () => change({ attributes: [...attributes, { name: '', type: types[0], value: '' }] }) },
+      last ? '+ Add another' : '+ Add an attribute'));
+}
+
+export function newId() {
   return Array.from(crypto.getRandomValues(new Uint8Array(12)), byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
 /** Names the format of a body, so that the user notices invalid JSON before sending it. */
-function description(body) {
+export function description(body) {
   const { kind } = content(body);
   const isBroken = kind === 'Text' && /^\s*[{[]/.test(body);
   return `${isBroken ? 'Not valid JSON' : kind} · ${size(new TextEncoder().encode(body).length)}`;

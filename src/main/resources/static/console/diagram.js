@@ -171,6 +171,7 @@ export class DiagramScreen extends Component {
       counted('inFlight', 'in flight', inFlight),
       delayed > 0 && counted('delayed', 'delayed', delayed),
       blocked > 0 ? span({ class: 'aside blocked', title: 'Blocked message groups' }, `${count(blocked)} blocked`)
+        : node.queue?.consumerGroupCount > 1 ? span({ class: 'aside', title: 'The counts add up the copies in all consumer groups' }, `in ${node.queue.consumerGroupCount} groups`)
         : speed > 0 ? span({ class: 'aside', title: 'Sent per second on this server' }, `${rate(speed)}/s`)
         : node.queue?.sent > 0 && span({ class: 'aside', title: 'Since the start of this server' }, `${count(node.queue.sent)} sent`),
     ];

@@ -66,28 +66,37 @@ export function layout(nodes, edges, isVertical) {
     width: Math.min(LABEL.maxWidth, label.length * LABEL.characterWidth + LABEL.padding), height: LABEL.height, labelpos: 'c',
   }));
   dagre.layout(graph);
+  const boxes = [...ids.map(id => graph.node(key(id))), ...edges.map(({ from, to }) => graph.edge(key(from), key(to)))];
   return {
     ...graph.graph(),
     size,
     nodes: ids.map(id => graph.node(key(id))),
     edges: edges.map(({ from, to }) => {
       const edge = graph.edge(key(from), key(to));
-      return { x: edge.x, y: edge.y, path: curve(graph.node(key(from)), edge, graph.node(key(to)), isVertical) };
+      return { x: edge.x, y: edge.y, path: curve(graph.node(key(from)), edge, graph.node(key(to)), boxes, isVertical) };
     }),
   };
 }
 
-/** A smooth line from side to side, straight behind its label. An edge that closes a cycle keeps the library's corners. */
-function curve(from, { points, ...label }, to, isVertical) {
+/**
+ * A smooth line from side to side. It is straight while it passes a rank of labels or nodes, and bends only in the gaps between ranks,
+ * so it cannot cross the label of another edge. An edge from a node to itself keeps the library's corners.
+ *
+ * @param {{ x: number, y: number, width: number, height: number }[]} boxes all nodes and labels
+ */
+function curve(from, { points }, to, boxes, isVertical) {
   const [axis, extent] = isVertical ? ['y', 'height'] : ['x', 'width'];
-  const half = from[extent] / 2;
-  if (to[axis] <= from[axis]) {
+  const direction = Math.sign(to[axis] - from[axis]);
+  if (direction === 0) {
     return points.map(({ x, y }, i) => `${i ? 'L' : 'M'}${x} ${y}`).join('');
   }
-  const end = { ...to, [axis]: to[axis] - half };
-  const between = points.slice(1, -1).flatMap(point => point[axis] === label[axis]
-    ? [-1, 1].map(side => ({ ...point, [axis]: point[axis] + side * label[extent] / 2 })) : [point]);
-  const all = [{ ...from, [axis]: from[axis] + half }, ...between, { ...end, [axis]: end[axis] - 8 }, end];
+  const moved = (point, distance) => ({ ...point, [axis]: point[axis] + direction * distance });
+  const half = from[extent] / 2;
+  const between = points.slice(1, -1).flatMap(point => {
+    const widest = Math.max(0, ...boxes.filter(box => Math.abs(box[axis] - point[axis]) < 1).map(box => box[extent]));
+    return [moved(point, -widest / 2), moved(point, widest / 2)];
+  });
+  const all = [moved(from, half), ...between, moved(to, -half - 8), moved(to, -half)];
   return all.map((point, i) => {
     if (i === 0) {
       return `M${point.x} ${point.y}`;

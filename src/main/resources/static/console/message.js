@@ -104,9 +104,12 @@ export class MessagePanel extends Component {
   }
 
   /** @param {Message} message */
-  facts({ id, sent, receiveCount, firstReceived, messageGroup, deduplicationId, channel, priority, deadLetterSource, size: bytes }, clock) {
+  facts(message, clock) {
+    const { id, sent, receiveCount, firstReceived, messageGroup, deduplicationId, channel, priority, deadLetterSource, size: bytes } = message;
+    const topic = topicOf(message, this.props.queue);
     const facts = [
       ['ID', span({ class: 'id' }, id, copyButton(id, 'Copy the ID'))],
+      ['Topic', topic && a({ href: address({ topic }) }, topic.name)],
       ['Sent', sent && when(sent, `${clock.since(sent)} ago`)],
       ['Received', receiveCount !== undefined && (receiveCount === 0 ? 'Never' : [receiveCount === 1 ? 'Once' : `${count(receiveCount)} times`,
         firstReceived && [', first ', when(firstReceived, `${clock.since(firstReceived)} ago`)]])],
@@ -121,8 +124,44 @@ export class MessagePanel extends Component {
   }
 }
 
+/**
+ * The topic that a message came from, according to its history or else its envelope.
+ *
+ * @param {Message} message
+ * @param {Queue} queue
+ */
+function topicOf({ body = '', history: events }, queue) {
+  const published = events?.find(({ type }) => type === 'published');
+  if (published) {
+    return { api: published.api, account: published.account, region: published.region, name: published.topic };
+  }
+  const { Type, TopicArn, TopicOwner, TopicName } = envelope(body);
+  const [, region, account, name] = String(TopicArn).match(/^arn:[^:]+:sns:([^:]+):([^:]+):([^:]+)$/) ?? [];
+  if (queue.api === 'SQS' && Type && name) {
+    return { api: 'SNS', account, region, name };
+  }
+  return queue.api === 'MNS' && typeof TopicOwner === 'string' && typeof TopicName === 'string'
+    ? { api: 'MNS', account: TopicOwner, region: queue.region, name: TopicName } : undefined;
+}
+
+/** The top-level fields of a body in JSON, or those that name the topic in an XML notification of MNS. */
+function envelope(body) {
+  try {
+    return JSON.parse(body) ?? {};
+  } catch {
+    return body.includes('<Notification') ? Object.fromEntries([...body.matchAll(/<(TopicOwner|TopicName)>([^<]*)</g)].map(match => match.slice(1))) : {};
+  }
+}
+
+/** Says how many of its allowed receives a dead letter had used. They may have happened on another server. */
+function usedReceives(events, { number, consumerGroup, maxReceiveCount: max }) {
+  const last = events.findLast(event => event.type === 'received' && event.number < number && event.consumerGroup === consumerGroup);
+  const allowed = `${count(max)} ${max === 1 ? 'receive' : 'receives'}`;
+  return last?.receiveCount >= max ? ` after ${count(last.receiveCount)} of ${allowed}` : `, with a limit of ${allowed}`;
+}
+
 const EVENTS = {
-  sent: 'Sent', deduplicated: 'Sent again and ignored', dropped: 'Selected by no filter', received: 'Received',
+  published: 'Published', sent: 'Sent', deduplicated: 'Sent again and ignored', dropped: 'Selected by no filter', received: 'Received',
   extended: 'Hidden for longer', released: 'Released', deadLettered: 'Moved to the dead-letter queue', redriven: 'Returned by a redrive',
   deleted: 'Deleted', expired: 'Expired', purged: 'Purged',
 };
@@ -135,12 +174,13 @@ function momentAfter(before, time) {
 }
 
 function history(events) {
-  return [h2('History'), ol({ class: 'history' }, events.map(({ number, type, time, client, queue, visibleAt, deadLetterQueue }) =>
+  return [h2('History'), ol({ class: 'history' }, events.map(({ number, type, time, client, queue, topic, visibleAt, deadLetterQueue, maxReceiveCount }, i) =>
     li({ key: number, class: type },
       when(time, new Date(time).toLocaleTimeString()),
       span(EVENTS[type] ?? type,
         deadLetterQueue && ` ${deadLetterQueue}`,
-        type === 'sent' && ` to ${queue}`,
+        maxReceiveCount && usedReceives(events, events[i]),
+        (type === 'sent' || type === 'published') && ` to ${queue ?? topic}`,
         client && ` by ${client} `,
         visibleAt && (type === 'received' || type === 'extended') && small('until ', when(visibleAt, momentAfter(time, visibleAt)))))))];
 }

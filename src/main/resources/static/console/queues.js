@@ -1,6 +1,6 @@
 import { Component, h } from './preact.module.js';
 import { get, Live, server } from './api.js';
-import { copyable, mark, named, SearchField, tags, when } from './elements.js';
+import { copyable, curves, mark, named, SearchField, tags, when } from './elements.js';
 import { Clock, count, rate, Rates } from './format.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
 
@@ -134,6 +134,7 @@ export class QueuesScreen extends Component {
         this.sortable('visible', 'Visible', 'number'),
         this.sortable('inFlight', 'In flight', 'number'),
         this.sortable('delayed', 'Delayed', 'number wide'),
+        th({ class: 'wide hour', title: 'Messages sent (colored) and deleted (gray) per minute on this server' }, 'Last hour'),
         th({ class: 'number wide', title: 'Messages per second on this server' }, 'Sent/s'),
         th({ class: 'number wide', title: 'Messages per second on this server' }, 'Deleted/s'),
         this.sortable('oldest', 'Oldest', 'number'))),
@@ -157,6 +158,7 @@ export class QueuesScreen extends Component {
         blocked > 0 && a({ class: 'blocked', href: address({ queue, filters: { view: 'message-groups', blocked: 'true' } }) },
           `${count(blocked)} blocked message ${blocked === 1 ? 'group' : 'groups'}`),
         small(
+          queue.consumerGroupCount > 1 && span(`counts add up the copies in ${queue.consumerGroupCount} consumer groups`),
           deadLetterQueue && span('dead-letter queue ', a({ href: sibling(deadLetterQueue) }, deadLetterQueue)),
           sources.length > 0 && span('dead letters of ', sources.slice(0, 3).map((source, i) =>
             [i > 0 && ', ', a({ href: sibling(source) }, source)]), sources.length > 3 && ` and ${sources.length - 3} more`),
@@ -166,6 +168,7 @@ export class QueuesScreen extends Component {
       number(visible, isAlarming ? 'alarm' : ''),
       number(inFlight),
       number(delayed, 'wide'),
+      hour(queue.lastHour),
       speed(this.rates.of(`sent ${href}`)),
       speed(this.rates.of(`deleted ${href}`)),
       td({ class: 'number' }, when(oldest, oldest && this.clock.since(oldest))));
@@ -188,6 +191,14 @@ function emptyAccount(account) {
 /** Zeros are pale, so that the eye finds the others. */
 function number(value, kind = '') {
   return td({ class: `number ${kind} ${value ? '' : 'zero'}` }, count(value));
+}
+
+/** @param {Schemas['Minutes']} [minutes] */
+function hour(minutes) {
+  const padded = values => [...Array(61 - values.length).fill(0), ...values]; // the server may have started within the hour
+  const chart = minutes && curves(['deleted', 'sent'].map(name => ({ name, values: padded(minutes[name]) })));
+  const text = chart && `Up to ${count(Math.max(...minutes.sent))} sent and ${count(Math.max(...minutes.deleted))} deleted per minute on this server`;
+  return td({ class: 'wide hour', title: text }, chart, chart && span({ class: 'unseen' }, text));
 }
 
 function speed(perSecond) {

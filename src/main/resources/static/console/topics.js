@@ -2,10 +2,11 @@ import { Component, h } from './preact.module.js';
 import { get, Live, request, server } from './api.js';
 import { AttributesForm } from './attributes-form.js';
 import { ask } from './dialog.js';
-import { mark, SearchField, tags, unseenHead, when } from './elements.js';
+import { copyButton, mark, SearchField, tags, unseenHead, when } from './elements.js';
 import { eventName, howToRemember, moment } from './entries.js';
 import { Form } from './form.js';
 import { Clock, count, duration } from './format.js';
+import { PublishForm } from './publish.js';
 import { address, filter, numberedAccount } from './route.js';
 import { format } from './schema.js';
 
@@ -128,7 +129,7 @@ export class TopicsScreen extends Component {
 
 /**
  * @typedef {{ topic?: ResponseTo<'GET', '/topics/name'>, missing?: string, edited?: Partial<Schemas['SubscriptionView']>,
- *   properties?: object, endpoints?: string[], opened?: string, history?: Schemas['SubscriptionEvents'] }} TopicState
+ *   properties?: object, endpoints?: string[], opened?: string, isPublishing?: boolean, history?: Schemas['SubscriptionEvents'] }} TopicState
  */
 
 /**
@@ -206,6 +207,8 @@ export class TopicScreen extends Component {
     this.close();
   };
 
+  publish = message => this.request('POST', '/messages', message).finally(() => this.live?.now());
+
   remove = () => {
     const { name } = this.props.topic;
     ask({
@@ -248,10 +251,13 @@ export class TopicScreen extends Component {
       div({ class: 'heading' },
         div(
           h1(a({ href: address({ screen: 'topics' }), class: 'quiet' }, 'Topics'), span({ class: 'quiet' }, '/'), name, span({ class: 'tag' }, api)),
-          small([account, region, ...Object.entries(topic.tags).map(tag => tag.join('='))].join(' · '))),
+          small(span({ class: 'address' }, code(topic.arn), copyButton(topic.arn, 'Copy the ARN')),
+            [account, region, ...Object.entries(topic.tags).map(tag => tag.join('='))].join(' · '))),
         div({ class: 'actions' },
+          !server.readOnly && button({ type: 'button', onClick: () => this.setState({ isPublishing: true }) }, 'Publish message'),
           a({ class: 'quiet', href: address({ screen: 'tail', filters: { queue: name } }) }, 'Show in the tail'),
           !server.readOnly && button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete topic'))),
+      this.state.isPublishing && h(PublishForm, { topic, publish: this.publish, close: () => this.setState({ isPublishing: false }) }),
       section({ class: 'wide-settings settings' }, div(
         div({ class: 'title' },
           h2('Subscriptions'),
@@ -275,9 +281,12 @@ export class TopicScreen extends Component {
   list(subscriptions) {
     return subscriptions.length === 0
       ? p({ class: 'note' }, 'What is published now goes nowhere. Subscribe a queue or an HTTP endpoint.')
-      : table(
-        thead(tr(th('Endpoint'), th('Filter'), th({ class: 'number' }, 'Waiting'), unseenHead('Actions'))),
-        tbody(subscriptions.map(subscription => this.row(subscription))));
+      : [table({ class: 'subscriptions' },
+        thead(tr(th('Endpoint'), th('Filter'), ['Delivered', 'Skipped', 'Failed'].map(name => th({ class: 'number wide' }, name)),
+          th({ class: 'number' }, 'Waiting'), unseenHead('Actions'))),
+        tbody(subscriptions.map(subscription => this.row(subscription)))),
+      p({ class: 'note' }, 'Delivered, skipped and failed messages are counted on this server since it started. A message has failed once its last',
+        ' attempt has; until then it is waiting. Waiting messages are counted on all servers.')];
   }
 
   /** @param {Schemas['SubscriptionView']} subscription */
@@ -286,14 +295,17 @@ export class TopicScreen extends Component {
     const { account, region } = this.state.topic;
     const link = target => a({ href: address({ queue: { ...target, api: this.api.queues, key: target.name } }) }, target.name);
     const elsewhere = queue && (queue.account !== account || queue.region !== region) && `${queue.account} · ${queue.region}`;
+    const { delivered, skipped, failed } = subscription.counts;
     const isOpen = this.state.opened === name;
     return [tr({ key: name },
       td({ class: 'name' }, queue ? link(queue) : code(endpoint),
         div(small([label === name && name, elsewhere, format].filter(Boolean).join(' · '))),
+        div({ class: 'narrow' }, small(`${count(delivered)} delivered · ${count(skipped)} skipped · ${count(failed)} failed`)),
         deadLetterQueue && div(small('Dead letters go to ', link(deadLetterQueue))),
         note && p({ class: 'note' }, note),
         failure && this.problem(subscription)),
       td(filter ? code(filter) : small('All messages')),
+      [[delivered, ''], [skipped, ''], [failed, 'alarm']].map(([value, kind]) => td({ class: `number wide ${value ? kind : 'zero'}` }, count(value))),
       td({ class: `number ${waiting ? '' : 'zero'}` }, count(waiting), waiting === 10_000 && '+'),
       td({ class: 'number commands' },
         pending && !server.readOnly && button({ type: 'button', class: 'quiet', onClick: () => this.confirm(subscription) }, 'Confirm'),
@@ -301,7 +313,7 @@ export class TopicScreen extends Component {
         !server.readOnly && [
           button({ type: 'button', class: 'quiet', onClick: () => this.setState({ edited: subscription }) }, 'Edit'),
           button({ type: 'button', class: 'quiet', onClick: () => this.unsubscribe(subscription) }, 'Remove')])),
-    isOpen && this.state.history && tr({ key: `${name} events` }, td({ colspan: 4 }, outcomes(this.state.history)))];
+    isOpen && this.state.history && tr({ key: `${name} events` }, td({ colspan: 7 }, outcomes(this.state.history)))];
   }
 
   /** @param {Schemas['SubscriptionView']} subscription */

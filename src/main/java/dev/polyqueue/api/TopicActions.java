@@ -7,6 +7,7 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Describes and changes the topics of one API for the console. Each API with topics registers one as a bean, next to
@@ -32,4 +33,14 @@ public interface TopicActions {
 
     /** Confirms a subscription on behalf of its endpoint. Does nothing unless it is pending. */
     default void confirm(Topic topic, Subscription subscription) {}
+
+    /** The name by which policies and requests refer to the topic. */
+    String arn(Topic topic);
+
+    /**
+     * Publishes a message by the rules of the API, and completes with its message ID.
+     *
+     * @param origin the server's URL, for the links in pushed messages
+     */
+    CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin);
 }

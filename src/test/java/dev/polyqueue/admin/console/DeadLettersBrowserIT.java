@@ -52,6 +52,9 @@ class DeadLettersBrowserIT {
             assertThat(bodies("failed")).hasSize(3);
         });
         pages.open("SQS/" + client.account + "/us-east-1/failed");
+        pages.see(By.cssSelector(".list a.row")).click();
+        pages.seeText("after 1 of 1 receive");
+        pages.picture("dead-letter");
         pages.see(By.linkText("Causes")).click();
         pages.press("error");
         pages.seeText("Card declined");

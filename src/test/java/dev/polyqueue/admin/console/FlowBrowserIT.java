@@ -192,4 +192,39 @@ class FlowBrowserIT {
         pages.seeText("poison");
         assertThat(pages.field("Selected account").getDomProperty("value")).isEqualTo(client.account);
     }
+
+    @Test
+    void noEdgeOfTheDiagramCrossesTheLabelOfAnother() {
+        client.declare("""
+                sqs:
+                  queues:
+                    - {name: a, deadLetterQueue: {name: dead, maxReceiveCount: 3}}
+                    - {name: b}
+                    - {name: c, deadLetterQueue: {name: dead, maxReceiveCount: 10}}
+                    - {name: d}
+                    - {name: e}
+                    - {name: dead}
+                sns:
+                  topics:
+                    - name: orders
+                      subscriptions:
+                        - {queue: a}
+                        - {queue: b, FilterPolicy: {color: [red, green, blue]}}
+                        - {queue: c, FilterPolicy: {color: [yellow, orange]}}
+                        - {queue: d, FilterPolicy: {size: [small, medium]}}
+                        - {queue: e}
+                """);
+        pages.open("diagram?account=" + client.account);
+        pages.seeText("after 10 receives");
+        pages.picture("diagram-labels");
+
+        Object crossings = pages.browser.driver().executeScript("""
+                const crosses = (edge, box) => Array.from({ length: edge.getTotalLength() }, (_, i) =>
+                    edge.getPointAtLength(i).matrixTransform(edge.getScreenCTM()))
+                  .some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom);
+                return [...document.querySelectorAll('.canvas .label')].map(label => String(
+                  [...document.querySelectorAll('path.edge')].filter(edge => crosses(edge, label.getBoundingClientRect())).length));
+                """);
+        assertThat(crossings).as("the edges behind each label").isEqualTo(List.of("1", "1", "1", "1", "1"));
+    }
 }

@@ -1,13 +1,11 @@
 package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,7 +54,11 @@ class TopicsBrowserIT {
         pages.picture("subscription");
         pages.press("Create");
         pages.seeText("http://localhost:1/hook");
-        publish(name, "Hello");
+        pages.press("Publish message");
+        pages.fill("Body", "Hello");
+        pages.fill("Tag", "news");
+        pages.press("Publish");
+        pages.seeText("Pushed");
 
         pages.seeText("connection refused");
         pages.picture("topic");
@@ -105,6 +107,45 @@ class TopicsBrowserIT {
         pages.picture("sns-diagram");
     }
 
+    @Test
+    void aPublishedMessageShowsItsOutcomesIsCountedAndLinksToItsTopic() {
+        Sns sns = Sns.newAccount();
+        String topic = sns.topic("orders", Map.of());
+        String raw = sns.queue();
+        String red = sns.queue();
+        sns.subscribe(topic, "sqs", raw, Map.of("RawMessageDelivery", "true"));
+        sns.subscribe(topic, "sqs", red, Map.of("FilterPolicy", "{\"color\": [\"red\"]}"));
+        sns.subscribe(topic, "sqs", raw + "-gone", Map.of());
+        pages.open("topics?account=" + sns.account);
+        pages.see(By.linkText("orders")).click();
+        pages.seeTexts(".address code", topic);
+
+        pages.press("Publish message");
+        pages.press("Publish");
+        pages.seeText("Empty message");
+        pages.fill("Body", "Hello");
+        pages.press("Publish");
+        pages.seeText("its filter policy does not match");
+        pages.picture("publish");
+        pages.press("+ Add an attribute");
+        pages.fill("Name of attribute 1", "color");
+        pages.fill("Value of attribute 1", "red");
+        pages.press("Publish");
+        await().untilAsserted(() -> assertThat(pages.texts(".subscriptions .narrow"))
+                .containsExactlyInAnyOrder(
+                        "2 delivered · 0 skipped · 0 failed",
+                        "1 delivered · 1 skipped · 0 failed",
+                        "0 delivered · 0 skipped · 2 failed"));
+
+        for (String queue : new String[] {raw, red}) {
+            pages.see(By.linkText(Sns.nameOf(queue))).click();
+            pages.see(By.cssSelector(".list a.row")).click();
+            pages.see(By.xpath("//dd/a[.='orders']"));
+            pages.picture("message-of-topic");
+            pages.see(By.xpath("//dd/a[.='orders']")).click();
+        }
+    }
+
     private JsonNode json(String method, String path, String body) {
         return JsonMapper.shared().readTree(client.sendJson(method, path, body).body());
     }
@@ -114,14 +155,6 @@ class TopicsBrowserIT {
         pages.fill("Name", name);
         pages.fill("Endpoint", endpoint);
         pages.press("Create");
-    }
-
-    private static void publish(String topic, String body) {
-        ConsoleClient.send(
-                HttpRequest.newBuilder(URI.create(TestServer.shared().url() + "/topics/" + topic + "/messages"))
-                        .header("x-mns-version", "2015-06-06")
-                        .header("Content-Type", "text/xml")
-                        .POST(BodyPublishers.ofString("<Message><MessageBody>" + body + "</MessageBody></Message>")));
     }
 
     @Test
@@ -163,6 +196,12 @@ class TopicsBrowserIT {
         pages.see(By.linkText("large <b>sums</b>"));
         pages.seeText(":amount >= 1000");
         pages.picture("groups");
+        pages.open("?search=" + name);
+        pages.seeText("counts add up the copies in 2 consumer groups");
+        pages.see(By.cssSelector(".hour .curves"));
+        pages.picture("queues-with-groups");
+        pages.see(By.linkText(name)).click();
+        pages.see(By.linkText("Consumer groups")).click();
         pages.see(By.xpath("//td//button[.='Delete']")).click();
         pages.see(By.cssSelector("dialog input")).sendKeys("large <b>sums</b>", Keys.ENTER);
         pages.seeNoText(":amount >= 1000");

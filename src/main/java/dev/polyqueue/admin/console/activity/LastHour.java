@@ -19,7 +19,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * Records each queue's traffic per minute for the last hour. Uses a kilobyte for each queue that was ever used, and at
  * most 10 MB. Queue depths cover all servers, event counts only this one.
  */
-final class LastHour {
+public final class LastHour {
 
     static final int MINUTES = 60;
 
@@ -52,7 +52,7 @@ final class LastHour {
      *
      * @param messages the queue depth at the end of each full minute
      */
-    record Minutes(List<Integer> sent, List<Integer> received, List<Integer> deleted, List<Integer> messages) {}
+    public record Minutes(List<Integer> sent, List<Integer> received, List<Integer> deleted, List<Integer> messages) {}
 
     /** The ring buffers of one queue, indexed by the minute modulo 60. */
     private static final class Track {
@@ -98,7 +98,7 @@ final class LastHour {
                         > 0;
     }
 
-    synchronized Minutes of(long queueId) {
+    public synchronized Minutes of(long queueId) {
         Track track = byQueue.getOrDefault(queueId, new Track());
         List<List<Integer>> counts = new ArrayList<>();
         for (int i = 0; i < EVENTS.length; i++) {

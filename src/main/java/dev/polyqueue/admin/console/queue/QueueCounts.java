@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console.queue;
 
+import dev.polyqueue.admin.console.activity.LastHour;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.queue.QueueOrder.Position;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -38,16 +39,19 @@ public final class QueueCounts {
     private final DepthCache depths;
     private final MessageService messages;
     private final MessageEventCounts events;
+    private final LastHour lastHour;
     private final Clocks clocks;
     private CompletableFuture<Map<Long, Depth>> running = CompletableFuture.completedFuture(Map.of());
     private long startedAt;
     private @Nullable Snapshot counted;
     private volatile Map<Long, Depth> latest = Map.of();
 
-    QueueCounts(DepthCache depths, MessageService messages, MessageEventCounts events, Clocks clocks) {
+    QueueCounts(
+            DepthCache depths, MessageService messages, MessageEventCounts events, LastHour lastHour, Clocks clocks) {
         this.depths = depths;
         this.messages = messages;
         this.events = events;
+        this.lastHour = lastHour;
         this.clocks = clocks;
     }
 
@@ -91,6 +95,11 @@ public final class QueueCounts {
     /** The number of events of one kind in a queue since this server started. */
     long events(Event event, long queueId) {
         return events.count(event, queueId);
+    }
+
+    /** A queue's traffic per minute; null if this server has never sent or deleted a message of it. */
+    LastHour.@Nullable Minutes lastHour(long queueId) {
+        return events(Event.SENT, queueId) + events(Event.DELETED, queueId) == 0 ? null : lastHour.of(queueId);
     }
 
     /** Counts a consumer group's messages. After the timeout the result is null, and a later call gets the count. */

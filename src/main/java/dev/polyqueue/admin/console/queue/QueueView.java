@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console.queue;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.console.activity.LastHour;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Queue;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param sent how many messages were sent to it since this server started
  * @param received how many were received since then; every receive counts
  * @param deleted how many were deleted since then
+ * @param consumerGroupCount how many consumer groups it has. Each has its own copy of a message, and the counts add up the copies
+ * @param lastHour its traffic on this server; absent if it has had none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record QueueView(
@@ -43,7 +46,9 @@ public record QueueView(
         List<String> sources,
         long sent,
         long received,
-        long deleted) {
+        long deleted,
+        int consumerGroupCount,
+        LastHour.@Nullable Minutes lastHour) {
 
     public static QueueView of(Entry entry, @Nullable Depth depth, QueueCounts counts) {
         Queue queue = entry.queue();
@@ -65,6 +70,8 @@ public record QueueView(
                 entry.sources(),
                 counts.events(Event.SENT, queue.id()),
                 counts.events(Event.RECEIVED, queue.id()),
-                counts.events(Event.DELETED, queue.id()));
+                counts.events(Event.DELETED, queue.id()),
+                queue.consumerGroups().size(),
+                counts.lastHour(queue.id()));
     }
 }

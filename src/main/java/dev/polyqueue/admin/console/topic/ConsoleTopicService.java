@@ -5,6 +5,7 @@ import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
+import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.Clocks;
@@ -37,14 +38,21 @@ class ConsoleTopicService {
 
     private final TopicService topics;
     private final TopicApis topicApis;
+    private final DeliveryCounter deliveries;
     private final Clocks clocks;
     private final ApiNames apis;
     private final @Nullable MessageHistory history;
 
     ConsoleTopicService(
-            TopicService topics, TopicApis topicApis, Clocks clocks, ApiNames apis, @Nullable MessageHistory history) {
+            TopicService topics,
+            TopicApis topicApis,
+            DeliveryCounter deliveries,
+            Clocks clocks,
+            ApiNames apis,
+            @Nullable MessageHistory history) {
         this.topics = topics;
         this.topicApis = topicApis;
+        this.deliveries = deliveries;
         this.clocks = clocks;
         this.apis = apis;
         this.history = history;
@@ -86,6 +94,8 @@ class ConsoleTopicService {
                     topic.key().account(),
                     topic.key().region(),
                     topic.key().name(),
+                    actions.arn(topic),
+                    topic.isFifo(),
                     Instant.ofEpochMilli(clocks.now(topic.key().account())),
                     Instant.ofEpochMilli(topic.createdAt()),
                     topic.definition().maximumMessageSize(),
@@ -110,6 +120,7 @@ class ConsoleTopicService {
                 described.attributes(),
                 LinkedQueue.of(topic.queueOf(subscription)),
                 LinkedQueue.of(topic.deadLetterQueueOf(subscription)),
+                deliveries.of(subscription),
                 waiting == null ? 0 : waiting.messages(),
                 waiting == null ? 0 : waiting.failures(),
                 waiting == null ? null : Instant.ofEpochMilli(waiting.dueAt()),
@@ -134,6 +145,11 @@ class ConsoleTopicService {
 
     void delete(TopicReference reference) {
         topics.delete(find(reference).key());
+    }
+
+    CompletableFuture<PublishedMessage> publish(TopicReference reference, TopicMessage message, String origin) {
+        Topic topic = find(reference);
+        return topicApis.of(topic).publish(topic, message, origin).thenApply(PublishedMessage::new);
     }
 
     void subscribe(TopicReference reference, Map<String, @Nullable Object> attributes) {

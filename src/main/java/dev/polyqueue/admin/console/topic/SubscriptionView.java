@@ -35,6 +35,7 @@ record SubscriptionView(
         Map<String, String> attributes,
         @Nullable LinkedQueue queue,
         @Nullable LinkedQueue deadLetterQueue,
+        DeliveryCounts counts,
         int waiting,
         int failures,
         @Nullable Instant nextAttempt,

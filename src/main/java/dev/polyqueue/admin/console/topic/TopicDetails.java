@@ -15,6 +15,8 @@ record TopicDetails(
         String account,
         String region,
         String name,
+        String arn,
+        boolean fifo,
         Instant now,
         Instant created,
         int maximumMessageSize,

@@ -1,7 +1,9 @@
 package dev.polyqueue.admin.console.topic;
 
+import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
 /** Shows and manages the topics of SNS and MNS. */
 @Tag(name = "Topics")
@@ -65,6 +68,17 @@ class TopicsController {
             @RequestParam(required = false) @Nullable String region,
             @RequestBody Map<String, @Nullable Object> attributes) {
         return topics.create(api, account, region, attributes);
+    }
+
+    /** Publishes a message. The rules and errors are those of the topic's API. */
+    @PostMapping("/{topic}/messages")
+    @ResponseStatus(HttpStatus.CREATED)
+    CompletableFuture<PublishedMessage> publishToTopic(
+            TopicReference reference, @RequestBody TopicMessage message, HttpServletRequest request) {
+        return topics.publish(
+                reference,
+                message,
+                ServletUriComponentsBuilder.fromContextPath(request).toUriString());
     }
 
     /** Deletes a topic with its subscriptions. */

@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * @param receiveCount the message's receive count at the time of the event
  * @param client the address of the client that received the message
  * @param deadLetterQueue the queue that the message was moved to
+ * @param maxReceiveCount the number of receives after which its queue moves a message to the dead-letter queue; only
+ *     in {@code deadLettered}
  * @param attempt the number of this push attempt, starting at 1
  * @param reason why the push failed, why nothing was sent, or why subscriptions were skipped (for at most ten of them)
  */
@@ -70,6 +72,7 @@ public record EventView(
         @Nullable Integer receiveCount,
         @Nullable String client,
         @Nullable String deadLetterQueue,
+        @Nullable Integer maxReceiveCount,
         @Nullable Integer attempt,
         @Nullable String reason) {
 
@@ -111,6 +114,7 @@ public record EventView(
                 source instanceof InQueue in && event.type() == EventType.DEAD_LETTERED
                         ? names.deadLetterQueue(in)
                         : null,
+                maxReceiveCount(event),
                 inTopic ? attempts : null,
                 names.reason(event));
     }
@@ -141,8 +145,19 @@ public record EventView(
                 receiveCount,
                 client,
                 deadLetterQueue,
+                maxReceiveCount,
                 attempt,
                 reason);
+    }
+
+    private static @Nullable Integer maxReceiveCount(MessageEvent event) {
+        if (event.type() == EventType.DEAD_LETTERED
+                && event.source() instanceof InQueue in
+                && !in.consumerGroups().isEmpty()) {
+            int max = in.queue().maxReceiveCount(in.consumerGroups().get(0));
+            return max == 0 ? null : max;
+        }
+        return null;
     }
 
     private static @Nullable Map<String, String> attributes(TracedMessage message) {

@@ -173,13 +173,6 @@ public final class History implements AccountState, ServerState {
         return accounts.values().stream().anyMatch(account -> account.log.droppedUntil() > number);
     }
 
-    /** Returns a message's events, oldest first. */
-    List<MessageEvent> of(String name, long messageId) {
-        return read(name, 0).stream()
-                .filter(event -> event.message().id() == messageId)
-                .toList();
-    }
-
     /**
      * Returns the address of the client that last received each message, by message ID. Reads the log backwards, and
      * stops when all are found.

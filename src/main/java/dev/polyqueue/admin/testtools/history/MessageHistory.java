@@ -1,16 +1,20 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -28,20 +32,50 @@ public final class MessageHistory {
     }
 
     /**
-     * Returns a message's events, oldest first, including those in the queues that it was dead-lettered from.
+     * Returns a message's events, oldest first, including those in the queues that it was dead-lettered from. If a topic delivered it without an envelope, the first event is its publication.
      *
      * @param queue the queue that it is or was in
      */
     public List<EventView> of(Queue queue, long messageId) {
-        List<MessageEvent> events = history.of(queue.account(), messageId);
+        List<MessageEvent> all = history.read(Set.of(queue.account()), name -> 0);
+        List<MessageEvent> events =
+                all.stream().filter(event -> event.message().id() == messageId).toList();
         Set<Long> arrivals = events.stream() // these only repeat the deadLettered event before them
                 .filter(event -> event.type() == EventType.DEAD_LETTERED)
                 .map(event -> event.number() + 1)
                 .collect(Collectors.toSet());
-        return events.stream()
+        return Stream.concat(
+                        events.stream().limit(1).flatMap(first -> publication(first, all).stream()), events.stream())
                 .filter(event -> !arrivals.contains(event.number()))
                 .map(event -> EventView.of(event, names))
                 .toList();
+    }
+
+    /**
+     * Finds the publication behind a message without an envelope. Nothing stored links the two, so it is the one with
+     * the same body that was published before the message arrived, and pushed to its queue afterwards.
+     */
+    private static Optional<MessageEvent> publication(MessageEvent arrival, List<MessageEvent> all) {
+        byte[] body = arrival.message().body();
+        if (arrival.type() != EventType.SENT || body == null || !(arrival.source() instanceof InQueue destination)) {
+            return Optional.empty();
+        }
+        Set<Long> pushed = all.stream()
+                .filter(event -> event.type() == EventType.PUSHED
+                        && event.number() > arrival.number()
+                        && event.source() instanceof InTopic in
+                        && destination
+                                .queue()
+                                .key()
+                                .equals(in.topic().queueOf(in.subscriptions().get(0)))
+                        && Arrays.equals(body, event.message().body()))
+                .map(event -> event.message().id())
+                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(event -> event.type() == EventType.PUBLISHED
+                        && event.number() < arrival.number()
+                        && pushed.contains(event.message().id()))
+                .findFirst();
     }
 
     /** Returns a subscription's latest push and skip events, oldest first. */

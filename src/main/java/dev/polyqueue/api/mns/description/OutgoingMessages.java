@@ -2,6 +2,7 @@ package dev.polyqueue.api.mns.description;
 
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Attribute;
+import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.xml.XmlElement;
 import dev.polyqueue.api.mns.xml.XmlWriter;
@@ -11,8 +12,8 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts messages from the console and the test tools to SendMessage bodies. */
-final class OutgoingMessages {
+/** Converts messages from the console and the test tools to SendMessage and PublishMessage bodies. */
+public final class OutgoingMessages {
 
     private OutgoingMessages() {}
 
@@ -27,6 +28,13 @@ final class OutgoingMessages {
                 "UserProperties",
                 "",
                 message.attributes().stream().map(OutgoingMessages::element).toList()));
+        return new XmlElement("Message", "", children);
+    }
+
+    /** @throws MnsException if the message has characters that XML does not allow */
+    public static XmlElement document(TopicMessage message) {
+        List<XmlElement> children = new ArrayList<>(document(message.content()).children());
+        add(children, "MessageTag", message.tag());
         return new XmlElement("Message", "", children);
     }
 

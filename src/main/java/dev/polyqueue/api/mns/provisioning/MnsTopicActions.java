@@ -2,11 +2,16 @@ package dev.polyqueue.api.mns.provisioning;
 
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
+import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.description.OutgoingMessages;
+import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
 import dev.polyqueue.api.mns.subscription.SubscribeRequest;
 import dev.polyqueue.api.mns.subscription.SubscriptionDlqPolicy;
 import dev.polyqueue.api.mns.topic.MnsTopicService;
+import dev.polyqueue.api.mns.topic.PublishMessageRequest;
+import dev.polyqueue.api.mns.topic.PublishMessageResponse;
 import dev.polyqueue.api.mns.xml.RequestReader;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.account.Account;
@@ -14,9 +19,11 @@ import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.RequestDeclaration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Service;
 
 /** Describes and changes MNS topics and subscriptions for the console, with the readers of queue files. */
@@ -84,6 +91,25 @@ class MnsTopicActions implements TopicActions {
             subscriptions.setAttributes(topic.key(), subscription.name(), changes.attributes());
         } else {
             subscriptions.setAttributes(topic.key(), subscription.name(), changes.attributes(), policy.queue());
+        }
+    }
+
+    @Override
+    public String arn(Topic topic) {
+        TopicKey key = topic.key();
+        return "acs:mns:%s:%s:/topics/%s".formatted(key.region(), key.account(), key.name());
+    }
+
+    @Override
+    public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
+        try {
+            return topics.publish(
+                            topic,
+                            requests.read(OutgoingMessages.document(message), PublishMessageRequest.class),
+                            origin)
+                    .thenApply(PublishMessageResponse::messageId);
+        } catch (MnsException refused) {
+            throw InvalidRequestException.refused(refused.errorCode().status(), refused.code(), refused.getMessage());
         }
     }
 }

@@ -98,6 +98,6 @@ class MnsTopicController {
             MnsCaller caller,
             @PathVariable("topicName") Topic topic,
             @Valid @RequestBody PublishMessageRequest request) {
-        return topics.publish(caller, topic, request);
+        return topics.publish(topic, request, caller.baseUrl());
     }
 }

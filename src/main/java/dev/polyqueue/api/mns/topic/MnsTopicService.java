@@ -105,11 +105,13 @@ public class MnsTopicService {
         });
     }
 
-    CompletableFuture<PublishMessageResponse> publish(MnsCaller caller, Topic topic, PublishMessageRequest request) {
+    /** @param origin the server's URL, for the links in pushed messages */
+    public CompletableFuture<PublishMessageResponse> publish(
+            Topic topic, PublishMessageRequest request, String origin) {
         MessageContent content = request.content().checkSize(topic.definition().maximumMessageSize());
         String tag = StringUtils.hasLength(request.messageTag()) ? request.messageTag() : null;
         return publisher
-                .publish(topic, new Publication.Draft(content.body(), content.attributes(), tag, caller.baseUrl()))
+                .publish(topic, new Publication.Draft(content.body(), content.attributes(), tag, origin))
                 .thenApply(published -> new PublishMessageResponse(
                         Ids.ofMessage(published.id()),
                         Digest.of(content.body()),

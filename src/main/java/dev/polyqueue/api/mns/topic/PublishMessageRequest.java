@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param messageGroupId required for delivery to subscribed FIFO queues. Otherwise it is only stored and returned
  */
 @XmlRoot("Message")
-record PublishMessageRequest(
+public record PublishMessageRequest(
         @NotNull @Size(min = 1, message = "MessageBody must not be empty")
         String messageBody,
 

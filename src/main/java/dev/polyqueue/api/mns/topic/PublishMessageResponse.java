@@ -9,5 +9,5 @@ import org.jspecify.annotations.Nullable;
  * @param messageBodyMD5 the MD5 digest of the body in UTF-8, in upper-case hexadecimal digits
  */
 @XmlRoot("Message")
-record PublishMessageResponse(
+public record PublishMessageResponse(
         String messageId, String messageBodyMD5, @Nullable String messageGroupId) {}

@@ -119,7 +119,9 @@ class HistoryTest {
                 List.of(new Delivery(message, receipt, 1)));
         recorder.deleted(fifo, List.of(receipt), List.of(Settled.DONE));
 
-        assertThat(history.of(queue.account(), 8))
+        assertThat(history.read(Set.of(queue.account()), name -> 0).stream()
+                        .filter(event -> event.message().id() == 8)
+                        .toList())
                 .allSatisfy(event -> assertThat(event.message().body()).isEqualTo(body))
                 .extracting(MessageEvent::type)
                 .containsExactly(EventType.SENT, EventType.RECEIVED, EventType.DELETED);
@@ -147,7 +149,9 @@ class HistoryTest {
         history.returnTo(0, queue.account());
         send(1, 10);
 
-        assertThat(history.of(queue.account(), 1))
+        assertThat(history.read(Set.of(queue.account()), name -> 0).stream()
+                        .filter(event -> event.message().id() == 1)
+                        .toList())
                 .extracting(event -> event.message().body())
                 .containsExactly(new byte[10]);
     }

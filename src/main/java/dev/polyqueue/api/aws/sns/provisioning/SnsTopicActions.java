@@ -9,10 +9,14 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttri
 
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
+import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.Placement;
+import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sns.SnsError;
+import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
+import dev.polyqueue.api.aws.sns.publish.SnsPublishService;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
@@ -35,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -51,8 +56,15 @@ class SnsTopicActions implements TopicActions {
     private final PushPolicy pushPolicy;
     private final AwsSettings settings;
     private final Clocks clocks;
+    private final SnsPublishService messages;
 
-    SnsTopicActions(TopicService topics, PushPolicy pushPolicy, AwsSettings settings, Clocks clocks) {
+    SnsTopicActions(
+            TopicService topics,
+            PushPolicy pushPolicy,
+            AwsSettings settings,
+            Clocks clocks,
+            SnsPublishService messages) {
+        this.messages = messages;
         this.topics = topics;
         this.pushPolicy = pushPolicy;
         this.settings = settings;
@@ -157,6 +169,20 @@ class SnsTopicActions implements TopicActions {
                     ? locked.change(current, SubscriptionRules.confirmed(current, true, true))
                     : current;
         });
+    }
+
+    @Override
+    public String arn(Topic topic) {
+        return TopicArn.of(topic.key()).toString();
+    }
+
+    @Override
+    public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
+        try {
+            return messages.publish(topic, message, origin);
+        } catch (AwsException refused) {
+            throw new InvalidRequestException(Objects.toString(refused.getMessage()));
+        }
     }
 
     private static Subscription current(LockedTopic locked, Subscription subscription) {

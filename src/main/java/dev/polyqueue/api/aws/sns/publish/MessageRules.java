@@ -45,6 +45,11 @@ final class MessageRules {
 
     /** @throws AwsException if the message is not valid for the topic */
     static SnsMessage check(Topic topic, MessageParameters sent, AwsCaller caller) {
+        return check(topic, sent, caller.traceHeader(), caller.endpoint());
+    }
+
+    /** @param origin the server's URL, for the links in pushed messages */
+    static SnsMessage check(Topic topic, MessageParameters sent, @Nullable String traceHeader, String origin) {
         if (sent.message().isEmpty()) {
             throw SnsError.EMPTY_MESSAGE.exception();
         }
@@ -62,9 +67,9 @@ final class MessageRules {
         putIfSet(system, SnsMessage.STRUCTURE, "json".equals(sent.messageStructure()) ? "json" : null);
         putIfSet(system, SnsMessage.MESSAGE_GROUP_ID, sent.messageGroupId());
         putIfSet(system, SnsMessage.DEDUPLICATION_ID, deduplicationId(topic, sent, body));
-        putIfSet(system, SnsMessage.TRACE_HEADER, caller.traceHeader());
-        SnsMessage message = new SnsMessage(
-                new Publication.Draft(body, new Attributes(attributes, system), null, caller.endpoint()));
+        putIfSet(system, SnsMessage.TRACE_HEADER, traceHeader);
+        SnsMessage message =
+                new SnsMessage(new Publication.Draft(body, new Attributes(attributes, system), null, origin));
         checkIds(topic, sent.messageGroupId(), message.system(SnsMessage.DEDUPLICATION_ID));
         return message;
     }

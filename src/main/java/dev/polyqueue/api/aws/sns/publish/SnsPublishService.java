@@ -1,10 +1,13 @@
 package dev.polyqueue.api.aws.sns.publish;
 
+import dev.polyqueue.api.OutgoingMessage;
+import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.BatchResultErrorEntry;
 import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.protocol.Blobs;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsSettings;
 import dev.polyqueue.api.aws.sns.SnsTopicFinder;
@@ -17,7 +20,10 @@ import dev.polyqueue.engine.topic.Published;
 import dev.polyqueue.engine.topic.Publisher;
 import dev.polyqueue.engine.topic.Topic;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,7 +34,7 @@ import org.springframework.stereotype.Service;
  * commit.
  */
 @Service
-class SnsPublishService {
+public class SnsPublishService {
 
     private static final int MAX_ENTRY_ID_LENGTH = 80;
     private static final Pattern ENTRY_ID = Pattern.compile("[A-Za-z0-9_-]+");
@@ -47,6 +53,36 @@ class SnsPublishService {
         Topic topic = target(request, caller);
         return publish(topic, List.of(MessageRules.check(topic, request, caller)))
                 .thenApply(results -> results.get(0));
+    }
+
+    /**
+     * Publishes a message from the console, and completes with its message ID.
+     *
+     * @throws AwsException if the message is not valid for the topic
+     */
+    public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
+        Map<String, MessageAttributeValue> attributes = new LinkedHashMap<>();
+        for (OutgoingMessage.Attribute attribute : message.content().attributes()) {
+            String type = Objects.requireNonNullElse(attribute.type(), "String");
+            String value = Objects.toString(attribute.value(), "");
+            attributes.put(
+                    Objects.toString(attribute.name(), ""),
+                    type.startsWith("Binary")
+                            ? new MessageAttributeValue(type, null, Blobs.decode(value, "BinaryValue"))
+                            : new MessageAttributeValue(type, value, null));
+        }
+        PublishRequest request = new PublishRequest(
+                null,
+                null,
+                null,
+                Objects.toString(message.body(), ""),
+                message.subject(),
+                null,
+                attributes,
+                message.messageGroup(),
+                message.deduplicationId());
+        return publish(topic, List.of(MessageRules.check(topic, request, null, origin)))
+                .thenApply(results -> results.get(0).messageId());
     }
 
     private Topic target(PublishRequest request, AwsCaller caller) {

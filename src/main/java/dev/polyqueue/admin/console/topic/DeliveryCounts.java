@@ -1,0 +1,16 @@
+package dev.polyqueue.admin.console.topic;
+
+/**
+ * The outcomes of a subscription's messages on this server since it started.
+ *
+ * @param skipped how many did not match its filter, or were published before it was confirmed
+ * @param failed how many were dropped or dead-lettered after their last attempt
+ */
+record DeliveryCounts(long delivered, long skipped, long failed) {
+
+    static final DeliveryCounts NONE = new DeliveryCounts(0, 0, 0);
+
+    DeliveryCounts plus(DeliveryCounts other) {
+        return new DeliveryCounts(delivered + other.delivered, skipped + other.skipped, failed + other.failed);
+    }
+}

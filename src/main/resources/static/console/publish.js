@@ -1,0 +1,96 @@
+import { Component } from './preact.module.js';
+import { get, Live } from './api.js';
+import { attributeFields, description, newId } from './compose.js';
+import { tags } from './elements.js';
+import { eventName, howToRemember } from './entries.js';
+import { address } from './route.js';
+
+const { a, button, code, div, form, h2, input, label, li, ol, p, section, small, textarea } = tags;
+
+const ATTRIBUTE_TYPES = { SNS: ['String', 'String.Array', 'Number', 'Binary'], MNS: ['STRING', 'NUMBER', 'BOOLEAN', 'BINARY'] };
+
+/**
+ * @typedef {{ body: string, attributes: Schemas['Attribute'][], subject?: string, tag?: string, messageGroup?: string,
+ *   deduplicationId?: string, sending?: boolean, problem?: string, id?: string, events?: Schemas['EventView'][],
+ *   isUnknown?: boolean }} PublishState
+ */
+
+/**
+ * Publishes a message, and shows which subscriptions got it and why the others did not.
+ *
+ * @extends {Component<{ topic: Schemas['TopicDetails'], publish: (message: object) => Promise<{ id: string }>, close: () => void }, PublishState>}
+ */
+export class PublishForm extends Component {
+  /** @type {PublishState} */
+  state = { body: '', attributes: [], ...this.ids() };
+
+  componentWillUnmount() {
+    this.live?.stop();
+  }
+
+  ids() {
+    return { deduplicationId: this.props.topic.fifo ? newId() : undefined };
+  }
+
+  change = changes => this.setState({ ...changes, problem: undefined });
+
+  publish = async event => {
+    event.preventDefault();
+    const { body, attributes } = this.state;
+    const fields = this.fields().filter(([name]) => this.state[name]).map(([name]) => [name, this.state[name]]);
+    this.live?.stop();
+    this.setState({ sending: true, problem: undefined, id: undefined, events: undefined, isUnknown: false });
+    try {
+      const { id } = await this.props.publish({ body, attributes: attributes.filter(({ name, value }) => name || value), ...Object.fromEntries(fields) });
+      this.setState({ sending: false, id, ...this.ids() });
+      this.live = new Live(() => this.follow(id));
+    } catch (failure) {
+      this.setState({ sending: false, problem: failure.message });
+    }
+  };
+
+  /** Pushes to endpoints end later, and may be retried. */
+  async follow(id) {
+    try {
+      const { history } = await get('/tail/message', { id, account: this.props.topic.account });
+      this.setState(state => state.id === id ? { events: history.filter(({ topic, type }) => topic && type !== 'published') } : null);
+    } catch (failure) {
+      if (failure.status === 404) {
+        this.live?.stop();
+        this.setState({ isUnknown: true });
+      }
+    }
+  }
+
+  fields() {
+    const { api, fifo } = this.props.topic;
+    return [api === 'SNS' ? ['subject', 'Subject'] : ['tag', 'Tag'], ['messageGroup', 'Message group'], ...fifo ? [['deduplicationId', 'Deduplication ID']] : []];
+  }
+
+  render() {
+    const { topic, close } = this.props;
+    const { body, attributes, sending, problem, id } = this.state;
+    return section({ class: 'publish' },
+      form({ class: 'compose', 'aria-label': 'Publish a message', onSubmit: this.publish },
+        h2('Publish a message'),
+        label('Body', textarea({ value: body, rows: 5, spellcheck: false, dir: 'auto', onInput: event => this.change({ body: event.target.value }) })),
+        div({ class: 'under' }, small(description(body))),
+        attributeFields(attributes, ATTRIBUTE_TYPES[topic.api], this.change),
+        div({ class: 'fields' }, this.fields().map(([name, title]) => label({ key: name }, title,
+          input({ type: 'text', value: this.state[name] ?? '', spellcheck: false, autocomplete: 'off', onInput: event => this.change({ [name]: event.target.value }) })))),
+        problem && p({ class: 'alarm', role: 'alert' }, problem),
+        p({ class: 'actions' }, button({ type: 'submit', class: 'main', disabled: sending }, 'Publish'), button({ type: 'button', onClick: close }, 'Close'))),
+      div({ role: 'status' }, id && this.outcomes()));
+  }
+
+  outcomes() {
+    const { id, events, isUnknown } = this.state;
+    return [
+      h2('Published'),
+      p(isUnknown ? code(id) : a({ href: address({ screen: 'tail', filters: { value: id } }) }, code(id))),
+      isUnknown && howToRemember(),
+      events?.length === 0 && p({ class: 'note' }, 'No subscription has got it so far.'),
+      events?.length > 0 && ol({ class: 'life outcomes' }, events.map(event =>
+        li({ key: event.number }, eventName(event), div(event.subscriptionName, event.reason && div({ class: 'note' }, event.reason)))))];
+  }
+}
