@@ -2611,6 +2611,60 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TailPage"
+  /_polyqueue/topics/{topic}/messages:
+    post:
+      tags:
+      - Topics
+      summary: Publishes a message
+      description: The rules and errors are those of the topic's API.
+      operationId: publishToTopic
+      parameters:
+      - name: topic
+        in: path
+        description: The name of the topic
+        required: true
+        schema:
+          type: string
+      - name: api
+        in: query
+        description: "`SNS`, the default, or `MNS`"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SNS
+          - MNS
+      - name: account
+        in: query
+        description: "By default, the API's default"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "By default, the API's default"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TopicMessage"
+        required: true
+      responses:
+        "201":
+          description: Created
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PublishedMessage"
 components:
   schemas:
     About:
@@ -2917,6 +2971,25 @@ components:
       - messages
       - newest
       - oldest
+    DeliveryCounts:
+      type: object
+      description: The outcomes of a subscription's messages on this server since it started.
+      properties:
+        delivered:
+          type: integer
+          format: int64
+        skipped:
+          type: integer
+          format: int64
+          description: "How many did not match its filter, or were published before it was confirmed"
+        failed:
+          type: integer
+          format: int64
+          description: How many were dropped or dead-lettered after their last attempt
+      required:
+      - delivered
+      - failed
+      - skipped
     Diagram:
       type: object
       description: The nodes and edges of a diagram.
@@ -3094,6 +3167,10 @@ components:
         deadLetterQueue:
           type: string
           description: The queue that the message was moved to
+        maxReceiveCount:
+          type: integer
+          format: int32
+          description: The number of receives after which its queue moves a message to the dead-letter queue; only in `deadLettered`
         attempt:
           type: integer
           format: int32
@@ -3392,6 +3469,36 @@ components:
       - id
       - key
       - state
+    Minutes:
+      type: object
+      description: "One value per minute, oldest first. The last value of each event list is an estimate for the past 60 seconds, from the two minutes that they overlap."
+      properties:
+        sent:
+          type: array
+          items:
+            type: integer
+            format: int32
+        received:
+          type: array
+          items:
+            type: integer
+            format: int32
+        deleted:
+          type: array
+          items:
+            type: integer
+            format: int32
+        messages:
+          type: array
+          description: The queue depth at the end of each full minute
+          items:
+            type: integer
+            format: int32
+      required:
+      - deleted
+      - messages
+      - received
+      - sent
     OutgoingMessage:
       type: object
       description: "A message to send through any API, in the form in which the console shows messages. Read-only fields such as the ID are ignored, so an exported message can be sent again unchanged. Each API decides which fields are required."
@@ -3462,6 +3569,15 @@ components:
       - detail
       - status
       - title
+    PublishedMessage:
+      type: object
+      description: A message that a topic has accepted.
+      properties:
+        id:
+          type: string
+          description: "The ID that clients of its API see. For a duplicate, the ID of the original"
+      required:
+      - id
     QueueDetails:
       type: object
       description: "A queue with its settings, consumer groups and tasks. Durations are in seconds."
@@ -3521,6 +3637,13 @@ components:
           type: integer
           format: int64
           description: How many were deleted since then
+        consumerGroupCount:
+          type: integer
+          format: int32
+          description: "How many consumer groups it has. Each has its own copy of a message, and the counts add up the copies"
+        lastHour:
+          $ref: "#/components/schemas/Minutes"
+          description: Its traffic on this server; absent if it has had none
         now:
           type: string
           format: date-time
@@ -3592,6 +3715,7 @@ components:
       - api
       - attributeTypes
       - attributes
+      - consumerGroupCount
       - created
       - delay
       - deleted
@@ -3689,9 +3813,17 @@ components:
           type: integer
           format: int64
           description: How many were deleted since then
+        consumerGroupCount:
+          type: integer
+          format: int32
+          description: "How many consumer groups it has. Each has its own copy of a message, and the counts add up the copies"
+        lastHour:
+          $ref: "#/components/schemas/Minutes"
+          description: Its traffic on this server; absent if it has had none
       required:
       - account
       - api
+      - consumerGroupCount
       - deleted
       - fifo
       - key
@@ -4094,6 +4226,8 @@ components:
         deadLetterQueue:
           $ref: "#/components/schemas/LinkedQueue"
           description: The queue that gets a message when its retries are used up; absent if there is none
+        counts:
+          $ref: "#/components/schemas/DeliveryCounts"
         waiting:
           type: integer
           format: int32
@@ -4115,6 +4249,7 @@ components:
           description: How long ago that was
       required:
       - attributes
+      - counts
       - endpoint
       - failures
       - format
@@ -4282,6 +4417,10 @@ components:
           type: string
         name:
           type: string
+        arn:
+          type: string
+        fifo:
+          type: boolean
         now:
           type: string
           format: date-time
@@ -4304,7 +4443,9 @@ components:
       required:
       - account
       - api
+      - arn
       - created
+      - fifo
       - maximumMessageSize
       - name
       - now
@@ -4320,6 +4461,27 @@ components:
             $ref: "#/components/schemas/TopicView"
       required:
       - topics
+    TopicMessage:
+      type: object
+      description: A message to publish from the console. The topic's API decides which fields are required.
+      properties:
+        body:
+          type: string
+        attributes:
+          type: array
+          items:
+            $ref: "#/components/schemas/Attribute"
+        subject:
+          type: string
+          description: Only in SNS
+        tag:
+          type: string
+          description: "Only in MNS, where subscriptions filter by it"
+        messageGroup:
+          type: string
+        deduplicationId:
+          type: string
+          description: Only in a FIFO topic of SNS
     TopicView:
       type: object
       description: A topic in a list.

@@ -1168,6 +1168,10 @@ components:
         deadLetterQueue:
           type: string
           description: The queue that the message was moved to
+        maxReceiveCount:
+          type: integer
+          format: int32
+          description: The number of receives after which its queue moves a message to the dead-letter queue; only in `deadLettered`
         attempt:
           type: integer
           format: int32

@@ -2,7 +2,7 @@ import { Component } from './preact.module.js';
 import { get, Live } from './api.js';
 import { attributeFields, description, newId } from './compose.js';
 import { tags } from './elements.js';
-import { eventName, howToRemember } from './entries.js';
+import { eventName } from './entries.js';
 import { address } from './route.js';
 
 const { a, button, code, div, form, h2, input, label, li, ol, p, section, small, textarea } = tags;
@@ -12,7 +12,7 @@ const ATTRIBUTE_TYPES = { SNS: ['String', 'String.Array', 'Number', 'Binary'], M
 /**
  * @typedef {{ body: string, attributes: Schemas['Attribute'][], subject?: string, tag?: string, messageGroup?: string,
  *   deduplicationId?: string, sending?: boolean, problem?: string, id?: string, events?: Schemas['EventView'][],
- *   isUnknown?: boolean }} PublishState
+ *   unknown?: string }} PublishState
  */
 
 /**
@@ -39,25 +39,30 @@ export class PublishForm extends Component {
     const { body, attributes } = this.state;
     const fields = this.fields().filter(([name]) => this.state[name]).map(([name]) => [name, this.state[name]]);
     this.live?.stop();
-    this.setState({ sending: true, problem: undefined, id: undefined, events: undefined, isUnknown: false });
+    this.setState({ sending: true, problem: undefined, id: undefined, events: undefined, unknown: undefined });
     try {
       const { id } = await this.props.publish({ body, attributes: attributes.filter(({ name, value }) => name || value), ...Object.fromEntries(fields) });
-      this.setState({ sending: false, id, ...this.ids() });
-      this.live = new Live(() => this.follow(id));
+      this.setState({ sending: false, id, ...this.ids() }, () => {
+        this.live = new Live(() => this.follow(id));
+      });
     } catch (failure) {
       this.setState({ sending: false, problem: failure.message });
     }
   };
 
-  /** Pushes to endpoints end later, and may be retried. */
+  /** Pushes to endpoints end later and may be retried, so this is repeated for as long as a subscription has waiting messages. */
   async follow(id) {
+    const isSettled = this.props.topic.subscriptions.every(({ waiting }) => waiting === 0);
     try {
       const { history } = await get('/tail/message', { id, account: this.props.topic.account });
       this.setState(state => state.id === id ? { events: history.filter(({ topic, type }) => topic && type !== 'published') } : null);
+      if (isSettled && id === this.state.id) {
+        this.live?.stop();
+      }
     } catch (failure) {
       if (failure.status === 404) {
         this.live?.stop();
-        this.setState({ isUnknown: true });
+        this.setState({ unknown: failure.message });
       }
     }
   }
@@ -84,11 +89,11 @@ export class PublishForm extends Component {
   }
 
   outcomes() {
-    const { id, events, isUnknown } = this.state;
+    const { id, events, unknown } = this.state;
     return [
       h2('Published'),
-      p(isUnknown ? code(id) : a({ href: address({ screen: 'tail', filters: { value: id } }) }, code(id))),
-      isUnknown && howToRemember(),
+      p(unknown ? code(id) : a({ href: address({ screen: 'tail', filters: { value: id } }) }, code(id))),
+      unknown && p({ class: 'note' }, `Only the counts below show what became of it. ${unknown}`),
       events?.length === 0 && p({ class: 'note' }, 'No subscription has got it so far.'),
       events?.length > 0 && ol({ class: 'life outcomes' }, events.map(event =>
         li({ key: event.number }, eventName(event), div(event.subscriptionName, event.reason && div({ class: 'note' }, event.reason)))))];

@@ -207,7 +207,11 @@ export class TopicScreen extends Component {
     this.close();
   };
 
-  publish = message => this.request('POST', '/messages', message).finally(() => this.live?.now());
+  publish = async message => {
+    const published = await this.request('POST', '/messages', message);
+    await this.load();
+    return published;
+  };
 
   remove = () => {
     const { name } = this.props.topic;
@@ -298,7 +302,7 @@ export class TopicScreen extends Component {
     const { delivered, skipped, failed } = subscription.counts;
     const isOpen = this.state.opened === name;
     return [tr({ key: name },
-      td({ class: 'name' }, queue ? link(queue) : code(endpoint),
+      td({ class: 'name' }, div(queue ? link(queue) : code(endpoint)),
         div(small([label === name && name, elsewhere, format].filter(Boolean).join(' · '))),
         div({ class: 'narrow' }, small(`${count(delivered)} delivered · ${count(skipped)} skipped · ${count(failed)} failed`)),
         deadLetterQueue && div(small('Dead letters go to ', link(deadLetterQueue))),

@@ -40,7 +40,7 @@ public interface TopicActions {
     /**
      * Publishes a message by the rules of the API, and completes with its message ID.
      *
-     * @param origin the server's URL, for the links in pushed messages
+     * @param origin the server's URL, for the links in pushed messages, unless the API has a public base URL
      */
     CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin);
 }

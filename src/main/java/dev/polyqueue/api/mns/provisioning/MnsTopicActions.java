@@ -23,6 +23,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.RequestDeclaration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Service;
 
@@ -106,7 +107,7 @@ class MnsTopicActions implements TopicActions {
             return topics.publish(
                             topic,
                             requests.read(OutgoingMessages.document(message), PublishMessageRequest.class),
-                            origin)
+                            Objects.requireNonNullElse(settings.publicBaseUrl(), origin))
                     .thenApply(PublishMessageResponse::messageId);
         } catch (MnsException refused) {
             throw InvalidRequestException.refused(refused.errorCode().status(), refused.code(), refused.getMessage());

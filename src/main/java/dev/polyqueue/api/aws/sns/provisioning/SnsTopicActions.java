@@ -179,7 +179,7 @@ class SnsTopicActions implements TopicActions {
     @Override
     public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
         try {
-            return messages.publish(topic, message, origin);
+            return messages.publish(topic, message, Objects.requireNonNullElse(settings.publicBaseUrl(), origin));
         } catch (AwsException refused) {
             throw new InvalidRequestException(Objects.toString(refused.getMessage()));
         }
