@@ -28,8 +28,12 @@ export type Duration = string;
 export interface AccountOptions {
   /** A queue file: a path relative to the working directory, or a file URL. */
   queues?: string | { readonly href: string };
-  /** Uses the default accounts instead of a new one, for an application whose credentials cannot be changed. */
-  account?: 'default';
+  /**
+   * - 'shared': a new account for the tests of a file, which is reset after each. The default of usePolyqueue.
+   * - 'per-test': a new account for one test. Only for createAccount, whose default it is.
+   * - 'default': the default accounts, for an application whose credentials cannot be changed.
+   */
+  account?: 'per-test' | 'shared' | 'default';
   /** How long a reset waits for in-flight messages. Default: POLYQUEUE_RESET_TIMEOUT, or 3 seconds. */
   resetTimeout?: Duration;
   /**

@@ -20,6 +20,9 @@ function createAccount(options) {
 }
 
 function usePolyqueue(options) {
+  if (options?.account === 'per-test') {
+    throw new TypeError("The tests of a file share the account of usePolyqueue. For 'per-test', call createAccount in each test");
+  }
   const runner = detectRunner();
   shared.endFile?.();
   const polyqueue = new Polyqueue(options);

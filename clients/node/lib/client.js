@@ -10,6 +10,7 @@ const { awsVariables } = require('./variables');
 const RESPONSE_MILLIS = 120_000;
 const LONGEST_WAIT_MILLIS = 600_000; // the server's limit
 
+const ACCOUNT_MODES = ['per-test', 'shared', 'default'];
 const COUNT = ['atLeast', 'exactly', 'wait', 'settle'];
 const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'messageId', 'messageGroup', 'consumerGroup', 'subscription', 'after'];
 const REQUEST = ['queue', 'topic', 'outcome', 'error', 'fault', 'after'];
@@ -33,14 +34,15 @@ class Polyqueue {
 
   constructor(options) {
     const { url, queues, account, resetTimeout } = checked(options, ['url', 'queues', 'account', 'resetTimeout']);
-    if (account !== undefined && account !== 'default') throw new TypeError(`account is '${account}', but can only be 'default'`);
+    if (![undefined, ...ACCOUNT_MODES].includes(account)) throw new TypeError(`account is '${account}', not one of ${ACCOUNT_MODES.join(', ')}`);
+    const isDefault = account === 'default';
     const body = { queues: queues && readFileSync(queues, 'utf8') };
     this.#connect(url ?? serverUrl());
     this.#resetTimeout = resetTimeout ?? (process.env.POLYQUEUE_RESET_TIMEOUT || '3s');
     unfinished.set(this, new Set());
-    const created = account ? this.#callSync('PUT', 'accounts/default', {}, body) : this.#callSync('POST', 'accounts', {}, body);
+    const created = isDefault ? this.#callSync('PUT', 'accounts/default', {}, body) : this.#callSync('POST', 'accounts', {}, body);
     for (const name of ['account', 'region', 'accessKeyId', 'secretAccessKey', 'tenancyId']) this[name] = created[name];
-    if (account) this.#resetSync();
+    if (isDefault) this.#resetSync();
   }
 
   #connect(url) {

@@ -3,7 +3,7 @@ const { readFileSync } = require('node:fs');
 const { describe, test } = require('node:test');
 const { createProject, JEST, VITEST } = require('./support');
 
-const USE = "usePolyqueue({ queues: 'queues.yaml' })";
+const USE = "usePolyqueue({ queues: 'queues.yaml', account: 'shared' })";
 
 const RUNNERS = {
   Jest: {
@@ -84,6 +84,12 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
     const { output } = await createProject(t, { 'a.mjs': snippet }).node(['--test-reporter=tap', 'a.mjs']);
 
     assert.match(output, /# pass 1\n# fail 0/);
+  });
+
+  test('explains how to get an account for each test', async (t) => {
+    const { output } = await createProject(t).node(['-e', "require('polyqueue-test').usePolyqueue({ account: 'per-test' })"]);
+
+    assert.match(output, /TypeError: .*call createAccount in each test/);
   });
 
   test('has types', async (t) => {

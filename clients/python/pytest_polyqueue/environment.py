@@ -127,7 +127,7 @@ def refusing_calls(clients: Iterable[Any]) -> Iterator[None]:
     def refuse(**_: object) -> None:
         raise RuntimeError(
             "This SQS or SNS client was created outside the tests that use Polyqueue, and could call AWS with your"
-            " keys. Create it later, or add polyqueue_account = session to pytest's settings"
+            " keys. Create it later, or add polyqueue_account = shared to pytest's settings"
         )
 
     with contextlib.ExitStack() as stack:

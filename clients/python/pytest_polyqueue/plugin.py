@@ -22,7 +22,7 @@ from .environment import (
 )
 from .server import Server
 
-ACCOUNT_MODES = ("test", "session", "default")
+ACCOUNT_MODES = ("per-test", "shared", "default")
 # The pytest options that run no tests, so that no server is needed
 LISTING_OPTIONS = (
     *("collectonly", "help", "version", "markers", "cacheshow"),
@@ -65,7 +65,8 @@ class Run:
         self.test_uses_polyqueue = False  # the test that is running
         self.fixture_names: set[str] = set()  # the fixtures of the tests that use Polyqueue
         self.live_fixtures: set[object] = set()  # those that are set up and outlast a test
-        self.mode = config.getini("polyqueue_account") or ("session" if config.getini("polyqueue_queues") else "test")
+        default_mode = "shared" if config.getini("polyqueue_queues") else "per-test"
+        self.mode = config.getini("polyqueue_account") or default_mode
         if self.mode not in ACCOUNT_MODES:
             raise pytest.UsageError(f"polyqueue_account is {self.mode!r}, not one of {', '.join(ACCOUNT_MODES)}")
 
@@ -138,8 +139,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("polyqueue_queues", "The queue file for the tests, relative to the root directory")
     parser.addini(
         "polyqueue_account",
-        "session: one account, set up before any import and reset after each test (the default with polyqueue_queues);"
-        " test: an account for each test (the default otherwise); default: the server's default accounts",
+        "shared: one account, set up before any import and reset after each test (the default with polyqueue_queues);"
+        " per-test: an account for each test (the default otherwise); default: the server's default accounts",
     )
     parser.addini("polyqueue_reset_timeout", "How long a reset waits for in-flight messages, such as 3s")
 
@@ -169,7 +170,7 @@ def pytest_configure(config: pytest.Config) -> None:
 def _set_up(config: pytest.Config, options: object) -> None:
     run = config.stash[RUN] = Run(config)
     run.isolate()  # only the collection will tell whether a test uses Polyqueue
-    if run.mode != "test" and not any(getattr(options, name, None) for name in LISTING_OPTIONS):
+    if run.mode != "per-test" and not any(getattr(options, name, None) for name in LISTING_OPTIONS):
         try:
             run.session_account()
         except (OSError, RuntimeError, ValueError) as error:
@@ -192,7 +193,7 @@ def pytest_collection_finish(session: pytest.Session) -> None:
     run = session.config.stash[RUN]
     tests = list(filter(_uses_polyqueue, session.items))
     run.fixture_names = {name for test in tests for name in getattr(test, "fixturenames", ())}
-    if run.mode == "test" and tests and clients_without_account():
+    if run.mode == "per-test" and tests and clients_without_account():
         run.early_client_created = "while the tests were imported"
 
 
@@ -204,7 +205,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
     if not run.test_uses_polyqueue:
         # A live fixture may be an application, which can create a client at any time
         run.isolate(keys=bool(run.live_fixtures), endpoints=False)
-        with contextlib.nullcontext() if run.mode == "test" else keeping_keys_under_moto():
+        with contextlib.nullcontext() if run.mode == "per-test" else keeping_keys_under_moto():
             return (yield)
     run.isolate()
     with keeping_keys_under_moto(), refusing_calls(run.foreign_clients):
@@ -218,7 +219,7 @@ def pytest_fixture_setup(
     """Watches class, module and session fixtures, which are set up before a test's account exists."""
     run = request.config.stash[RUN]
     is_shared = request.scope != "function" and request.fixturename in run.fixture_names
-    if run.mode != "test" or not is_shared or _is_installed(fixturedef.func):
+    if run.mode != "per-test" or not is_shared or _is_installed(fixturedef.func):
         return (yield)
     run.isolate()  # also if the first test to need the fixture does not use Polyqueue
     run.live_fixtures.add(fixturedef)
@@ -247,7 +248,7 @@ def _safe_run(config: pytest.Config) -> Run:
     if run.early_client_created:
         pytest.fail(
             f"An SQS or SNS client was created {run.early_client_created}, and would call AWS if the plugin let it."
-            " Add polyqueue_queues = queues.yaml or polyqueue_account = session to pytest's settings, so that Polyqueue"
+            " Add polyqueue_queues = queues.yaml or polyqueue_account = shared to pytest's settings, so that Polyqueue"
             " is set up before that",
             pytrace=False,
         )
@@ -268,7 +269,7 @@ def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
     """
     run = _safe_run(request.config)
     marker = request.node.get_closest_marker("polyqueue")
-    if marker is None and (run.mode != "test" or "polyqueue_session" in request.fixturenames):
+    if marker is None and (run.mode != "per-test" or "polyqueue_session" in request.fixturenames):
         account = request.node.stash[ACCOUNT] = run.session_account()
         yield account
         account.reset()

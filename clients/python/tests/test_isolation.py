@@ -148,7 +148,7 @@ def test_other_tests_have_their_own_keys_unless_they_share_a_fixture(project, aw
     assert aws == []
 
 
-@pytest.mark.parametrize("account", ["test", "session"])
+@pytest.mark.parametrize("account", ["per-test", "shared"])
 def test_an_application_that_outlives_the_tests_has_only_dummy_keys(project, aws, account):
     project.makeini(f"[pytest]\npolyqueue_account = {account}")
     project.makepyfile(
@@ -254,7 +254,7 @@ def test_other_services_keep_their_endpoints_and_get_the_keys_of_the_account(pro
     assert aws == [(project.path / "key").read_text()]
 
 
-@pytest.mark.parametrize("account", ["test", "session"])
+@pytest.mark.parametrize("account", ["per-test", "shared"])
 def test_moto_has_s3_while_sqs_uses_the_account(project, aws, account):
     project.makeini(f"{QUEUE_FILE}\npolyqueue_account = {account}")
     project.makepyfile(

@@ -103,7 +103,7 @@ def test_a_client_that_would_call_aws_stops_the_tests(project):
     result = project.runpytest_subprocess()
 
     result.assert_outcomes(errors=1)
-    result.stdout.fnmatch_lines(["*would call AWS*polyqueue_account = session*"])
+    result.stdout.fnmatch_lines(["*would call AWS*polyqueue_account = shared*"])
 
 
 def test_a_fixture_whose_client_would_call_aws_stops_the_tests(project):
@@ -200,7 +200,7 @@ def test_a_start_that_fails_is_quoted_and_not_repeated(project, server_log):
     assert server_log.read_text() == "started\n"
 
 
-@pytest.mark.parametrize("mode", ["session", "test"])
+@pytest.mark.parametrize("mode", ["shared", "per-test"])
 def test_ctrl_c_during_the_start_interrupts_the_run_and_gives_up_the_start(project, server_log, mode):
     # The output overflows the pipe, so the signal comes only once the plugin is waiting
     java = f"#!/bin/sh\nseq 100000; kill -INT $PPID; cat > /dev/null; echo stopped > {server_log}"

@@ -95,6 +95,7 @@ final class ExtensionSamples {
                 Parallel.class,
                 PerClass.class,
                 OneInstance.class,
+                OneInstancePerTest.class,
                 DefaultAccounts.class,
                 Failing.class,
                 WithoutQueueFile.class,
@@ -196,7 +197,7 @@ final class ExtensionSamples {
         }
     }
 
-    @PolyqueueTest(queues = "src/test/resources/" + QUEUES, systemProperties = false)
+    @PolyqueueTest(queues = "src/test/resources/" + QUEUES, account = Account.PER_TEST, systemProperties = false)
     @Execution(CONCURRENT)
     static class Parallel {
 
@@ -255,6 +256,14 @@ final class ExtensionSamples {
         }
     }
 
+    @PolyqueueTest(account = Account.PER_TEST)
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class OneInstancePerTest {
+
+        @Test
+        void test() {}
+    }
+
     static class Starter implements BeforeAllCallback {
 
         static SqsClient sqs;
@@ -266,7 +275,7 @@ final class ExtensionSamples {
     }
 
     @ExtendWith(Starter.class)
-    @PolyqueueTest(queues = QUEUES, account = Account.PER_CLASS)
+    @PolyqueueTest(queues = QUEUES, account = Account.SHARED)
     static class StartedByAnExtension {
 
         @Test

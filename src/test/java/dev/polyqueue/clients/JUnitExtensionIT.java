@@ -102,6 +102,7 @@ class JUnitExtensionIT {
     void anApplicationThatIsStartedOnceKeepsItsAccount() {
         assertPassed("PerClass", 3);
         assertPassed("OneInstance", 2);
+        assertThat(failure("OneInstancePerTest")).contains("PER_TEST is not possible", "Use account = SHARED");
     }
 
     @Test

@@ -23,7 +23,11 @@ enum AccountScope {
             case SPRING -> SPRING_CONTEXT;
             case QUARKUS -> QUARKUS_APPLICATION;
             case MICRONAUT -> CLASS;
-            case NONE -> annotation.account() != Account.AUTO || startsOnce(classes.get(0)) ? CLASS : TEST;
+            case NONE ->
+                switch (annotation.account()) {
+                    case SHARED, DEFAULT -> CLASS;
+                    case AUTO, PER_TEST -> startsOnce(classes.get(0)) ? CLASS : TEST;
+                };
         };
     }
 

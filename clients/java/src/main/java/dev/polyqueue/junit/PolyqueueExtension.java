@@ -1,5 +1,6 @@
 package dev.polyqueue.junit;
 
+import dev.polyqueue.junit.PolyqueueTest.Account;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,11 @@ final class PolyqueueExtension
     @Override
     public void beforeAll(ExtensionContext context) {
         AccountScope scope = scope(context);
+        if (annotation(context).account() == Account.PER_TEST && scope != AccountScope.TEST) {
+            throw new ExtensionConfigurationException("account = PER_TEST is not possible with Spring, Quarkus,"
+                    + " Micronaut, one test instance per class, or a Polyqueue parameter in a @BeforeAll method."
+                    + " Use account = SHARED, which is reset after each test");
+        }
         if (scope == AccountScope.CLASS || scope == AccountScope.QUARKUS_APPLICATION) {
             find(context);
         }
@@ -129,7 +135,7 @@ final class PolyqueueExtension
     public Polyqueue resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (context.getTestMethod().isEmpty() && scope(context) == AccountScope.TEST) {
             throw new ParameterResolutionException("Each test has its own account, so there is none for "
-                    + parameter.getDeclaringExecutable().getName() + ". Use @PolyqueueTest(account = PER_CLASS)");
+                    + parameter.getDeclaringExecutable().getName() + ". Use @PolyqueueTest(account = SHARED)");
         }
         return find(context).account.polyqueue();
     }

@@ -73,18 +73,21 @@ public @interface PolyqueueTest {
          *
          * <ul>
          *   <li>With Spring or Quarkus, one account per application, which several classes may share.
-         *   <li>{@link #PER_CLASS} with Micronaut, with one test instance per class, or if a {@code @BeforeAll} method
+         *   <li>{@link #SHARED} with Micronaut, with one test instance per class, or if a {@code @BeforeAll} method
          *       has a {@link Polyqueue} parameter.
-         *   <li>Otherwise, one account per test.
+         *   <li>Otherwise, {@link #PER_TEST}.
          * </ul>
          */
         AUTO,
+
+        /** An account for each test. The class fails if its application outlives a test, as described for {@link #AUTO}. */
+        PER_TEST,
 
         /**
          * One account for the class, for an application that is started once. It exists before any extension runs.
          * With Spring and Quarkus, the same as {@link #AUTO}.
          */
-        PER_CLASS,
+        SHARED,
 
         /**
          * The default accounts of all APIs, for an application whose credentials cannot be changed. A reset also
