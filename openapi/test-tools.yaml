@@ -994,6 +994,27 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/AccountReport"
+  /_polyqueue/warnings:
+    get:
+      tags:
+      - Events
+      summary: Lists the warnings about an account
+      description: "They concern what has happened since the last reset, such as a delivery that AWS would refuse. Each is listed once. After ten, a last line says that there are more."
+      operationId: listWarnings
+      parameters:
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "000000000000"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WarningList"
 components:
   schemas:
     AccountQueue:
@@ -1585,6 +1606,16 @@ components:
           description: "How long the consumer gets to delete the message, in real time; `1500ms` by default, because frameworks collect deletions for up to a second"
       required:
       - queue
+    WarningList:
+      type: object
+      properties:
+        warnings:
+          type: array
+          description: "One line of text for each, oldest first"
+          items:
+            type: string
+      required:
+      - warnings
   responses:
     InvalidRequest:
       description: The request cannot be served as it is. Nothing was changed

@@ -5,8 +5,9 @@
  * When it returns, the server is running and the AWS_* variables point at the account, so load the application after
  * the call. It raises the runner's timeout to a minute.
  *
- * After each test, it fails the test if a fault hit no request, adds the latest events and requests to a failure, and
- * resets the account. After the file, it deletes the account and restores the variables.
+ * After each test, it fails the test if a fault hit no request, adds the latest events and requests to a failure,
+ * prints the server's warnings, and resets the account. After the file, it deletes the account and restores the
+ * variables.
  *
  * Between the import of this package and the call, and again after the file, AWS SDKs get dummy keys and an unreachable
  * endpoint for SQS, SNS and STS.
@@ -155,6 +156,9 @@ export interface Polyqueue {
 
   /** Returns the latest events and requests, and a link to the console. A failed test shows this. */
   report(): Promise<string>;
+
+  /** Returns the server's warnings about the account since the last reset. usePolyqueue prints them after each test. */
+  warnings(): Promise<string[]>;
 
   /** Deletes the account, or resets the default accounts. usePolyqueue calls this after the file. */
   close(): void;

@@ -49,7 +49,7 @@ function usePolyqueue(options) {
     beforeTest() {
       running++;
     },
-    async afterTest({ failures, explain }) {
+    async afterTest({ name, failures, explain }) {
       running = Math.max(0, running - 1);
       const last = running === 0;
       try {
@@ -62,7 +62,11 @@ function usePolyqueue(options) {
           explain(unfinished?.message ?? (await polyqueue.report()));
         }
       } finally {
-        if (last) await polyqueue.reset();
+        if (last) {
+          const warnings = await polyqueue.warnings();
+          await polyqueue.reset();
+          for (const warning of warnings) console.warn(`Polyqueue warning in "${name}": ${warning}`);
+        }
       }
     },
     afterFile: endFile,

@@ -167,6 +167,10 @@ class Polyqueue {
     return (await this.#call('GET', 'report')).message;
   }
 
+  async warnings() {
+    return (await this.#call('GET', 'warnings')).warnings;
+  }
+
   close() {
     if (this.#closed) return;
     if (this.account === 'default') this.#resetSync();

@@ -1,7 +1,7 @@
 'use strict';
 // One adapter per test runner. Each installs these hooks:
 //   beforeTest()
-//   afterTest({ failures, explain }), after the file's own afterEach hooks, which may hold checks
+//   afterTest({ name, failures, explain }), after the file's own afterEach hooks, which may hold checks
 //   afterFile(), after the file's own afterAll hooks, which may stop the application
 // and raises its default timeout to testTimeout.
 
@@ -20,9 +20,9 @@ function forJest(state) {
       jest.setTimeout(Math.max(testTimeout, state.testTimeout, globalThis[Symbol.for('TEST_TIMEOUT_SYMBOL')] ?? 0));
       beforeEach(beforeTest);
       afterEach(() => {
-        const { errors } = state.currentlyRunningTest;
+        const { name, errors } = state.currentlyRunningTest;
         const failures = errors.map((error) => (Array.isArray(error) ? error[0] : error));
-        return afterTest({ failures, explain: (text) => errors.push(note(text)) });
+        return afterTest({ name, failures, explain: (text) => errors.push(note(text)) });
       }, HOOK_TIMEOUT_MILLIS);
       afterAll(afterFile, HOOK_TIMEOUT_MILLIS);
       // Jest runs hooks in the order of their definition, so keep these two last
@@ -42,7 +42,7 @@ function forVitest({ vi, beforeEach, afterAll }) {
         onTestFinished(() => {
           const { errors = [] } = task.result;
           const explain = (text) => errors.push({ name: 'Polyqueue', message: text, stack: '' });
-          return afterTest({ failures: errors, explain });
+          return afterTest({ name: task.name, failures: errors, explain });
         }, HOOK_TIMEOUT_MILLIS);
       });
       afterAll(afterFile, HOOK_TIMEOUT_MILLIS); // Vitest runs these in reverse order
@@ -58,7 +58,8 @@ function forNodeTest() {
         beforeTest();
         test.after(() => {
           const failures = test.error ? [test.error.cause ?? test.error] : [];
-          return afterTest({ failures, explain: (text) => text.split('\n').forEach((line) => test.diagnostic(line)) });
+          const explain = (text) => text.split('\n').forEach((line) => test.diagnostic(line));
+          return afterTest({ name: test.name, failures, explain });
         });
       });
     },

@@ -11,7 +11,7 @@ const RUNNERS = {
     files: {
       'a.test.js': `require('./scenario.cjs')(require('polyqueue-test').${USE}, { test, afterEach, afterAll });`,
     },
-    summary: /Tests: +4 failed, 4 passed/,
+    summary: /Tests: +4 failed, 5 passed/,
   },
   Vitest: {
     args: [VITEST, 'run', '--testTimeout=200'],
@@ -21,7 +21,7 @@ const RUNNERS = {
         import { usePolyqueue } from 'polyqueue-test';
         require('./scenario.cjs')(${USE}, { test, afterEach, afterAll });`,
     },
-    summary: /Tests +4 failed \| 4 passed/,
+    summary: /Tests +4 failed \| 5 passed/,
   },
   'node:test': {
     args: ['--test', '--test-reporter=spec', 'a.test.mjs'],
@@ -32,7 +32,7 @@ const RUNNERS = {
         import scenario from './scenario.cjs';
         scenario(${USE}, { test, afterEach, afterAll: after });`,
     },
-    summary: /pass 4\n. fail 4\n/,
+    summary: /pass 5\n. fail 4\n/,
   },
 };
 
@@ -50,6 +50,11 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
       for (const expected of [summary, /telltale/, /fault.*PurgeQueue/i, /Expected.*expired/, /Expected.*purged/]) {
         assert.match(output, expected, `${expected} is missing in:\n${output}`);
       }
+      assert.deepEqual(
+        output.match(/Polyqueue warning in "[a-z ]+": .*?:/g),
+        ['Polyqueue warning in "a subscription lacks a policy": AWS would not deliver the messages of topic unwelcome:'],
+        output,
+      );
       assert.doesNotMatch(output, /Exceeded timeout|timed out/);
       const afterwards = await fetch(`${project.read('url')}?Action=GetQueueAttributes`);
       assert.match(await afterwards.text(), /NonExistentQueue/);

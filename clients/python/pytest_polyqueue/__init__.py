@@ -2,8 +2,8 @@
 and provides tools to move its clock, inject faults and check what happened to its messages.
 """
 
-from .client import CheckFailed, Fault, Polyqueue
+from .client import CheckFailed, Fault, Polyqueue, PolyqueueWarning
 
-__all__ = ["CheckFailed", "Fault", "Polyqueue"]
+__all__ = ["CheckFailed", "Fault", "Polyqueue", "PolyqueueWarning"]
 
 pytest_plugins = ["pytest_polyqueue.plugin"]

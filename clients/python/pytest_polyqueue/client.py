@@ -26,6 +26,10 @@ class CheckFailed(AssertionError):
     """A failed check. The message explains what happened instead, and links to the console."""
 
 
+class PolyqueueWarning(UserWarning):
+    """A warning of the server about a test's account."""
+
+
 class Polyqueue:
     """An account on a Polyqueue server. Use the ``polyqueue`` fixture, or create one: ``with Polyqueue(url) as p``.
 
@@ -342,6 +346,10 @@ class Polyqueue:
     def report(self) -> str:
         """Returns the latest events and requests, and a link to the console. A failed test shows this."""
         return str(self._call("GET", "report")["message"])
+
+    def warnings(self) -> list[str]:
+        """Returns the server's warnings about the account since the last reset. The fixture reports them to pytest."""
+        return list(self._call("GET", "warnings")["warnings"])
 
     def close(self) -> None:
         """Deletes the account, or resets the default accounts. The fixtures call this."""

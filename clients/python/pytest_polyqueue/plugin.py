@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from .client import CheckFailed, Polyqueue
+from .client import CheckFailed, Polyqueue, PolyqueueWarning
 from .environment import (
     clients_without_account,
     dead_endpoints,
@@ -265,19 +265,24 @@ def polyqueue_session(pytestconfig: pytest.Config) -> Polyqueue:
 def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
     """The test's account, with its clock, faults and checks. The AWS_* variables point at it.
 
-    After the test, a shared account is reset, and an account created for this test is deleted.
+    After the test, a shared account is reset, and an account created for this test is deleted. The server's warnings
+    about the account become a ``PolyqueueWarning`` each.
     """
     run = _safe_run(request.config)
     marker = request.node.get_closest_marker("polyqueue")
     if marker is None and (run.mode != "per-test" or "polyqueue_session" in request.fixturenames):
         account = request.node.stash[ACCOUNT] = run.session_account()
         yield account
+        warnings = account.warnings()
         account.reset()
     else:
         account = run.create_account(*marker.args, **marker.kwargs) if marker else run.create_account()
         request.node.stash[ACCOUNT] = account
         with pointing_at(account), account:
             yield account
+            warnings = account.warnings()
+    for warning in warnings:  # last, because pytest's filters can turn a warning into an error
+        request.node.warn(PolyqueueWarning(warning))
 
 
 @pytest.fixture(autouse=True)

@@ -155,6 +155,31 @@ def test_failures_are_explained_once(project):
     assert result.stdout.str().count("- Polyqueue -") == 1
 
 
+@pytest.mark.parametrize("mode", ["shared", "per-test"])
+def test_a_warning_of_the_server_is_shown_for_the_test_that_caused_it(project, mode):
+    project.makeini(f"[pytest]\npolyqueue_queues = queues.yaml\npolyqueue_account = {mode}")
+    project.makepyfile(
+        """
+        import boto3
+
+        def test_without_policy(polyqueue):
+            topic = boto3.resource("sns").create_topic(Name="unwelcome")
+            topic.subscribe(Protocol="sqs", Endpoint=f"arn:aws:sqs:{polyqueue.region}:{polyqueue.account}:orders")
+            topic.publish(Message="one")
+
+        def test_next(polyqueue):
+            assert polyqueue.warnings() == []
+        """
+    )
+
+    result = project.runpytest_subprocess()
+
+    result.assert_outcomes(passed=2)
+    result.stdout.fnmatch_lines(
+        ["*::test_without_policy", "*PolyqueueWarning: AWS would not deliver the messages of topic unwelcome*"]
+    )
+
+
 def test_a_mistake_in_the_queue_file_ends_the_run_with_the_servers_text(project):
     project.makeini("[pytest]\npolyqueue_queues = queues.yaml")
     project.makefile(".yaml", queues="sqs: {queues: [{name: orders, VisibilityTimeot: 1}]}")

@@ -2,6 +2,7 @@
 const assert = require('node:assert');
 const { execFileSync } = require('node:child_process');
 const { writeFileSync } = require('node:fs');
+const { SNS } = require('@aws-sdk/client-sns');
 const { SQS } = require('@aws-sdk/client-sqs');
 
 module.exports = (polyqueue, { test, afterEach, afterAll }) => {
@@ -37,6 +38,13 @@ module.exports = (polyqueue, { test, afterEach, afterAll }) => {
   test('a hook of the file runs before the reset', async () => {
     await send('one');
     checkAfterTest = () => polyqueue.expect('orders', { wait: '0s' });
+  });
+
+  test('a subscription lacks a policy', async () => {
+    const sns = new SNS();
+    const { TopicArn } = await sns.createTopic({ Name: 'unwelcome' });
+    await sns.subscribe({ TopicArn, Protocol: 'sqs', Endpoint: `arn:aws:sqs:${polyqueue.region}:${polyqueue.account}:orders` });
+    await sns.publish({ TopicArn, Message: 'one' });
   });
 
   test('fails with a report', async () => {

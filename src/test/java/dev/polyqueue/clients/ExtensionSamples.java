@@ -38,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -98,6 +99,7 @@ final class ExtensionSamples {
                 OneInstancePerTest.class,
                 DefaultAccounts.class,
                 Failing.class,
+                Warned.class,
                 WithoutQueueFile.class,
                 SeparateProcess.class,
                 Version1.class,
@@ -386,6 +388,26 @@ final class ExtensionSamples {
         @Test
         void check(Polyqueue polyqueue) {
             polyqueue.expect(deleted("orders"), Duration.ofMillis(1));
+        }
+    }
+
+    @PolyqueueTest(queues = QUEUES, account = Account.SHARED)
+    static class Warned {
+
+        @RepeatedTest(2)
+        void lacksAPolicy(Polyqueue polyqueue, RepetitionInfo repetition) {
+            SnsClient sns = SnsClient.builder()
+                    .httpClientBuilder(UrlConnectionHttpClient.builder())
+                    .build();
+            String topic = sns.createTopic(create -> create.name("unwelcome" + repetition.getCurrentRepetition()))
+                    .topicArn();
+            String queue = "arn:aws:sqs:" + polyqueue.region() + ":" + polyqueue.account() + ":orders";
+            sns.subscribe(subscribe -> subscribe.topicArn(topic).protocol("sqs").endpoint(queue));
+            sns.publish(publish -> publish.topicArn(topic).message("one"));
+
+            Polyqueue other = Polyqueue.createAccount(polyqueue.endpoint());
+            assertThat(other.warnings()).isEmpty();
+            other.deleteAccount();
         }
     }
 

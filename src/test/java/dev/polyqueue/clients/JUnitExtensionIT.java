@@ -161,6 +161,16 @@ class JUnitExtensionIT {
     }
 
     @Test
+    void aWarningIsPrintedOnceForTheTestThatCausedIt() {
+        assertPassed("Warned", 2);
+        String start = "Polyqueue warning in Warned.lacksAPolicy: AWS would not deliver the messages of topic ";
+        assertThat(lines("Polyqueue warning"))
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith(start + "unwelcome1"),
+                        second -> assertThat(second).startsWith(start + "unwelcome2"));
+    }
+
+    @Test
     void accountsAreDeletedWithTheirOwners() {
         assertThat(lines("left: ")).isEmpty();
         assertThat(lines("deleted: ")).hasSize(11);

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.platform.AccountWarnings;
 import dev.polyqueue.platform.PoolThreadFactory;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,6 +42,11 @@ class TestToolsConfiguration {
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService accountExecutor() {
         return Executors.newFixedThreadPool(ACCOUNT_THREADS, new PoolThreadFactory("test-accounts"));
+    }
+
+    @Bean
+    AccountState warningsState(AccountWarnings warnings) {
+        return warnings::remove;
     }
 
     @Bean

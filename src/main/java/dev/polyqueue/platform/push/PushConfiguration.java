@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.topic.PushLimits;
+import dev.polyqueue.platform.AccountWarnings;
 import dev.polyqueue.platform.http.AccessControl;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -46,13 +47,18 @@ class PushConfiguration {
     }
 
     @Bean
-    PushPolicy pushPolicy(PushSettings settings, AccessControl access, @Qualifier(EXECUTOR) Executor executor) {
+    PushPolicy pushPolicy(
+            PushSettings settings,
+            AccessControl access,
+            @Qualifier(EXECUTOR) Executor executor,
+            AccountWarnings warnings) {
         Destinations destinations = Destinations.of(settings.hosts(), !access.isSecured());
-        return new PushPolicy(destinations, SystemDefaultDnsResolver.INSTANCE, executor, LOOKUP_TIMEOUT);
+        return new PushPolicy(destinations, SystemDefaultDnsResolver.INSTANCE, executor, LOOKUP_TIMEOUT, warnings);
     }
 
     @Bean
-    PushLog pushLog(@Qualifier(EXECUTOR) Executor executor) {
-        return new PushLog(System::nanoTime, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, executor));
+    PushLog pushLog(@Qualifier(EXECUTOR) Executor executor, AccountWarnings warnings) {
+        return new PushLog(
+                System::nanoTime, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, executor), warnings);
     }
 }

@@ -3,6 +3,7 @@ package dev.polyqueue.platform.push;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.platform.AccountWarnings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ public final class PushLog {
 
     private final LongSupplier nanoTime;
     private final Executor delayedExecutor;
+    private final AccountWarnings warnings;
     private final Map<Long, State> bySubscription = new ConcurrentHashMap<>();
     private @Nullable Push latestDropped;
     private String latestDroppedId = "";
@@ -51,13 +53,22 @@ public final class PushLog {
      * @param nanoTime like {@link System#nanoTime}
      * @param delayedExecutor runs tasks with a delay of one minute
      */
-    PushLog(LongSupplier nanoTime, Executor delayedExecutor) {
+    PushLog(LongSupplier nanoTime, Executor delayedExecutor, AccountWarnings warnings) {
         this.nanoTime = nanoTime;
         this.delayedExecutor = delayedExecutor;
+        this.warnings = warnings;
     }
 
     /** @param reason the cause of the failure, appended to the log message */
     public synchronized void failed(Push push, String reason) {
+        String warning = "Cannot push messages to subscription %s of topic %s at %s: %s"
+                .formatted(
+                        push.subscription().name(),
+                        push.topic().key().name(),
+                        HttpAddress.withoutPassword(
+                                push.subscription().endpoint().address()),
+                        reason);
+        warnings.add(push.topic().account(), warning);
         long now = nanoTime.getAsLong();
         State state = state(push.subscription().id(), now);
         if (state == null) {
@@ -69,12 +80,7 @@ public final class PushLog {
         if (!state.reported && now - state.reportedAt >= MIN_INTERVAL) {
             state.reported = true;
             state.reportedAt = now;
-            log.warn(
-                    "Cannot push messages to subscription {} of topic {} at {}: {}",
-                    push.subscription().name(),
-                    push.topic().key().name(),
-                    HttpAddress.withoutPassword(push.subscription().endpoint().address()),
-                    reason);
+            log.warn(warning);
         }
     }
 
@@ -106,6 +112,11 @@ public final class PushLog {
 
     /** Counts a message that was dropped after its last attempt. The ID is the one that the message's API shows. */
     public synchronized void dropped(Push push, String messageId) {
+        warnings.add(
+                push.topic().account(),
+                "Messages of topic %s for subscription %s were dropped after their last delivery attempt"
+                        .formatted(
+                                push.topic().key().name(), push.subscription().name()));
         dropped++;
         latestDropped = push;
         latestDroppedId = messageId;

@@ -2,6 +2,7 @@ package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.AccountWarnings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -31,17 +32,20 @@ public final class PushPolicy implements DnsResolver {
     private final DnsResolver dns;
     private final Executor executor;
     private final Duration timeout;
+    private final AccountWarnings warnings;
     private final Map<String, CompletableFuture<@Nullable Exception>> lookups = new ConcurrentHashMap<>();
 
     /**
      * @param executor resolves the hosts of pushes and of new subscriptions
      * @param timeout how long a subscribe request waits for the lookup
      */
-    PushPolicy(Destinations destinations, DnsResolver dns, Executor executor, Duration timeout) {
+    PushPolicy(
+            Destinations destinations, DnsResolver dns, Executor executor, Duration timeout, AccountWarnings warnings) {
         this.destinations = destinations;
         this.dns = dns;
         this.executor = executor;
         this.timeout = timeout;
+        this.warnings = warnings;
     }
 
     /** @throws ForbiddenHostException if messages may not be posted to one of the host's addresses */
@@ -90,11 +94,10 @@ public final class PushPolicy implements DnsResolver {
         if (host != null && destinations.privateNetworks()) {
             var unused = lookUp(host).thenAccept(failure -> {
                 if (failure instanceof ForbiddenHostException) {
-                    log.warn(
-                            "Subscription {} of topic {} will receive no messages: {}",
-                            subscription.name(),
-                            topic.name(),
-                            failure.getMessage());
+                    String warning = "Subscription %s of topic %s will receive no messages: %s"
+                            .formatted(subscription.name(), topic.name(), failure.getMessage());
+                    log.warn(warning);
+                    warnings.add(topic.account(), warning);
                 }
             });
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.mns.conformance.Receiver;
+import dev.polyqueue.platform.AccountWarnings;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -159,7 +160,7 @@ class PushClientTest {
             }
         };
         PushClient client = new PushClient(
-                new PushPolicy(destinations, dns, executor, timeout),
+                new PushPolicy(destinations, dns, executor, timeout, new AccountWarnings()),
                 new PushSettings(List.of(), timeout, 4, 4),
                 executor);
         clients.add(client);

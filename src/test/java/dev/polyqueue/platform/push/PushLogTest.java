@@ -12,6 +12,7 @@ import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.AccountWarnings;
 import dev.polyqueue.testing.LogCapture;
 import java.net.ConnectException;
 import java.net.ProtocolException;
@@ -37,7 +38,24 @@ class PushLogTest {
 
     private final Deque<Runnable> later = new ArrayDeque<>();
     private long now = TimeUnit.HOURS.toNanos(1);
-    private final PushLog pushLog = new PushLog(() -> now, later::add);
+    private final AccountWarnings warnings = new AccountWarnings();
+    private final PushLog pushLog = new PushLog(() -> now, later::add, warnings);
+
+    @Test
+    void anAccountIsWarnedAgainAfterAResetAlthoughTheLogIsNot() {
+        pushLog.failed(push(1), "it answered 500");
+        pushLog.dropped(push(1), "first");
+        warnings.remove(List.of("1"));
+
+        pushLog.failed(push(1), "it answered 500");
+        pushLog.dropped(push(1), "second");
+
+        assertThat(log.lines()).hasSize(2);
+        assertThat(warnings.of(List.of("1")))
+                .containsExactly(
+                        "Cannot push messages to subscription s1 of topic t at http://s1/: it answered 500",
+                        "Messages of topic t for subscription s1 were dropped after their last delivery attempt");
+    }
 
     @Test
     void aFailingEndpointIsLoggedOnceUntilItWorksAgain() {

@@ -334,6 +334,16 @@ public final class Polyqueue {
         return Instant.parse(tools.get("clock", Map.of()).getString("now"));
     }
 
+    /**
+     * The server's warnings about the account since the last reset, such as a delivery that AWS would refuse.
+     * {@link PolyqueueTest} prints them after each test.
+     */
+    public List<String> warnings() {
+        return tools.get("warnings", Map.of()).getArray("warnings").stream()
+                .map(String::valueOf)
+                .toList();
+    }
+
     /** Saves the account's queues and messages under a name. The snapshot lasts until the next reset. */
     public void snapshot(String name) {
         tools.post("snapshots/" + encode(name), Map.of());

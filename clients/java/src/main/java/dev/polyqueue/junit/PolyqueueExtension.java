@@ -106,7 +106,15 @@ final class PolyqueueExtension
     @Override
     public void afterEach(ExtensionContext context) {
         Use use = current(context);
-        if (use != null && use.shared) {
+        if (use == null) {
+            return;
+        }
+        String test = context.getRequiredTestClass().getSimpleName() + "."
+                + context.getRequiredTestMethod().getName();
+        for (String warning : use.account.polyqueue().warnings()) {
+            System.err.println("Polyqueue warning in " + test + ": " + warning);
+        }
+        if (use.shared) {
             use.account.polyqueue().reset();
         }
     }

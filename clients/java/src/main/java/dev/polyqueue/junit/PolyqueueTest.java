@@ -33,7 +33,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * from a jar is kept for the next run, unless {@code CI} or {@code POLYQUEUE_EPHEMERAL} is set.
  *
  * <p>A test fails if it has injected a fault that hit no request. Any other failure gets the latest events and
- * requests of the account as a suppressed exception.
+ * requests of the account as a suppressed exception. The server's warnings about the account are printed to standard
+ * error after each test.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,6 +12,7 @@ import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.platform.AccountWarnings;
 import dev.polyqueue.security.keys.Keys;
 import java.util.Collections;
 import java.util.Optional;
@@ -35,14 +36,16 @@ class QueueAccess {
 
     private final Keys<?> keys;
     private final SnsSettings settings;
+    private final AccountWarnings warnings;
     private final Set<Route> warned = Collections.newSetFromMap(Caffeine.newBuilder()
             .maximumSize(MAX_WARNED)
             .<Route, Boolean>build()
             .asMap());
 
-    QueueAccess(@Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys, SnsSettings settings) {
+    QueueAccess(@Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys, SnsSettings settings, AccountWarnings warnings) {
         this.keys = keys;
         this.settings = settings;
+        this.warnings = warnings;
     }
 
     /**
@@ -56,13 +59,17 @@ class QueueAccess {
         if (!warned.contains(route)) {
             whyForbidden(push.topic(), queue)
                     .filter(reason -> warned.add(route))
-                    .ifPresent(reason -> log.warn(
-                            "AWS would not deliver the messages of topic {}: {}. Polyqueue delivers them unless it has"
-                                    + " keys or polyqueue.sns.enforce-queue-policies is set",
-                            push.topic().key().name(),
-                            reason));
+                    .ifPresent(reason -> warn(push.topic(), reason));
         }
         return Optional.empty();
+    }
+
+    private void warn(Topic topic, String reason) {
+        String warning =
+                "AWS would not deliver the messages of topic " + topic.key().name() + ": " + reason
+                        + ". Polyqueue delivers them unless it has keys or polyqueue.sns.enforce-queue-policies is set";
+        log.warn(warning);
+        warnings.add(topic.account(), warning);
     }
 
     private static Optional<String> whyForbidden(Topic topic, Queue queue) {

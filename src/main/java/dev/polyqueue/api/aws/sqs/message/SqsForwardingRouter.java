@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.platform.AccountWarnings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,10 +33,12 @@ class SqsForwardingRouter {
     private static final int MAX_REPORTED = 1_000;
 
     private final QueueService queues;
+    private final AccountWarnings warnings;
     private final Set<QueueKey> reported = ConcurrentHashMap.newKeySet();
 
-    SqsForwardingRouter(QueueService queues) {
+    SqsForwardingRouter(QueueService queues, AccountWarnings warnings) {
         this.queues = queues;
+        this.warnings = warnings;
     }
 
     /**
@@ -89,13 +92,14 @@ class SqsForwardingRouter {
     private Optional<Queue> target(Queue queue, Forwarding forwarding) {
         Optional<QueueKey> key = forwarding.target(queue);
         Optional<Queue> target = key.flatMap(queues::find);
-        if (key.isPresent() && target.isEmpty() && reported.size() < MAX_REPORTED && reported.add(key.get())) {
-            log.warn(
-                    "There is no SQS queue {}, the {} target of {}: messages stay in {} until it is created",
-                    key.get().name(),
-                    forwarding.key(),
-                    queue.key().name(),
-                    queue.key().name());
+        if (key.isPresent() && target.isEmpty()) {
+            String name = queue.key().name();
+            String warning = "There is no SQS queue %s, the %s target of %s: messages stay in %s until it is created"
+                    .formatted(key.get().name(), forwarding.key(), name, name);
+            warnings.add(queue.key().account(), warning);
+            if (reported.size() < MAX_REPORTED && reported.add(key.get())) {
+                log.warn(warning);
+            }
         }
         return target;
     }
