@@ -2,6 +2,7 @@
 
 const { serverUrl } = require('./lib/bridge');
 const { isolate } = require('./lib/environment');
+const { chosenSettings } = require('./lib/settings');
 
 /**
  * The globalSetup for Jest or Vitest. It provides one server for all worker processes until the runner exits, and hides
@@ -9,5 +10,6 @@ const { isolate } = require('./lib/environment');
  */
 module.exports = function globalSetup() {
   process.env.POLYQUEUE_URL = serverUrl();
+  process.env._POLYQUEUE_APPLIED = JSON.stringify(chosenSettings(process.env)); // so that workers do not warn of them
   isolate();
 };

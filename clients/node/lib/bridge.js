@@ -7,6 +7,7 @@ const { MessageChannel, Worker, receiveMessageOnPort } = require('node:worker_th
 const { DOWNLOAD_SECONDS } = require('./jar');
 const { shared, mainProcess } = require('./main-context');
 const { START_SECONDS } = require('./server');
+const { chosenSettings } = require('./settings');
 
 /** A backstop for a dead worker thread. Each task has its own deadline. */
 const THREAD_DEADLINE_MILLIS = (DOWNLOAD_SECONDS + START_SECONDS + 120) * 1000;
@@ -48,8 +49,20 @@ function runSync(task, argument) {
   }
 }
 
+/** Only the first caller's settings reach a server, and none reach that of POLYQUEUE_URL. */
+function warnOfUnappliedSettings() {
+  const settings = chosenSettings(process.env);
+  shared.settings ??= process.env.POLYQUEUE_URL ? JSON.parse(process.env._POLYQUEUE_APPLIED ?? '[]') : settings;
+  const unapplied = settings.filter((setting) => !shared.settings.includes(setting));
+  if (unapplied.length === 0) return;
+  shared.settings.push(...unapplied); // so that each is reported once
+  const names = unapplied.map((setting) => setting.split('=')[0]).join(', ');
+  console.warn(`Polyqueue cannot apply ${names}, because its server is already running. Set them where that server is started`);
+}
+
 /** Returns POLYQUEUE_URL, or else the URL of a server that is started once for this process. */
 function serverUrl() {
+  warnOfUnappliedSettings();
   if (process.env.POLYQUEUE_URL) return process.env.POLYQUEUE_URL;
   const url = runSync('start', { ...process.env });
   // Runners kill and report a worker process that is slow to exit, so a worker leaves its server to stop by itself

@@ -6,6 +6,7 @@ const { writeSync } = require('node:fs');
 const path = require('node:path');
 const { createInterface } = require('node:readline');
 const { findJar } = require('./jar');
+const { chosenSettings } = require('./settings');
 
 const START_SECONDS = 300;
 const STOP_SECONDS = 30;
@@ -22,7 +23,7 @@ const CONTAINER_PORT = '9324';
 async function startServer(env) {
   const image = env.POLYQUEUE_IMAGE;
   const container = `polyqueue-${randomUUID()}`;
-  const [program, ...args] = image ? containerCommand(image, container) : await jarCommand(env);
+  const [program, ...args] = image ? containerCommand(image, container, env) : await jarCommand(env);
   if (image) notify(`Polyqueue is starting a container of ${image}`);
   // Detached, so that it can clean up when the whole process group of the tests is killed
   const child = spawn(program, args, { env, detached: true, windowsHide: true });
@@ -83,10 +84,11 @@ async function jarCommand(env) {
   return [java, '-XX:TieredStopAtLevel=1', '-jar', jar, 'lease'];
 }
 
-function containerCommand(image, name) {
+function containerCommand(image, name, env) {
   return [
     ...['docker', 'run', '--rm', '--interactive', '--name', name, '--publish', `127.0.0.1::${CONTAINER_PORT}`],
     ...['--env', 'POLYQUEUE_DATA_DIR'], // without a value, which unsets that of the image
+    ...chosenSettings({ POLYQUEUE_AWS_LENIENT: 'false', ...env }).map((setting) => `--env=${setting}`), // the image is lenient
     image,
     ...['--polyqueue.ephemeral=true', '--server.address=0.0.0.0', `--polyqueue.port=${CONTAINER_PORT}`],
   ];

@@ -64,6 +64,19 @@ describe('a server', { concurrency: 2 }, () => {
     assert.match(log(), /polyqueue:1 --polyqueue.ephemeral=true.*\nstopped/);
   });
 
+  test('in a container gets the chosen settings, and is not lenient', async (t) => {
+    const variables = { POLYQUEUE_IMAGE: 'polyqueue:1', POLYQUEUE_SQS_STRICT: 'true', POLYQUEUE_AWS_KEYS_0_ID: 'mine' };
+    const { log } = await runWithoutServer(t, ['-e', CREATE], { variables });
+
+    assert.match(log(), /DIR --env=POLYQUEUE_AWS_LENIENT=false --env=POLYQUEUE_SQS_STRICT=true polyqueue:1/);
+  });
+
+  test('that is already running cannot take settings', async (t) => {
+    const { output } = await createProject(t).node(['-e', CREATE], { POLYQUEUE_SQS_STRICT: 'true' });
+
+    assert.match(output, /cannot apply POLYQUEUE_SQS_STRICT/);
+  });
+
   test('that does not start is quoted', async (t) => {
     const { output } = await runWithoutServer(t, ['-e', CREATE], { files: { 'bin/java': '#!/bin/sh\necho Too old >&2' } });
 

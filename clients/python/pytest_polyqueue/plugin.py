@@ -21,7 +21,10 @@ from .environment import (
     refusing_calls,
 )
 from .server import Server
+from .settings import chosen_settings
 
+# Tells the workers of pytest-xdist the settings of the server that they inherit
+APPLIED_SETTINGS = "_POLYQUEUE_APPLIED"
 ACCOUNT_MODES = ("per-test", "shared", "default")
 # The pytest options that run no tests, so that no server is needed
 LISTING_OPTIONS = (
@@ -54,6 +57,7 @@ class Run:
         self._cleanup = contextlib.ExitStack()
         config.add_cleanup(self._cleanup.close)
         self._url = os.environ.get("POLYQUEUE_URL")
+        self._unapplied_settings = ""
         self._start_failure: RuntimeError | None = None
         self._session_account: Polyqueue | None = None
         self._dummy_keys = Switch(dummy_keys)
@@ -90,16 +94,25 @@ class Run:
     def url(self) -> str:
         if self._start_failure:  # rather than let every test wait for the same failure
             raise RuntimeError(str(self._start_failure))
+        settings = chosen_settings(self._config.getini("polyqueue_settings"))
         if not self._url:
             try:
-                server = Server(self._notify)
+                server = Server(self._notify, settings)
             except RuntimeError as failure:
                 self._start_failure = failure
                 raise
             self._cleanup.callback(server.stop)
             self._url = server.url
             # The workers of pytest-xdist inherit this, and so share the server
-            self._cleanup.enter_context(pytest.MonkeyPatch.context()).setenv("POLYQUEUE_URL", server.url)
+            inherited = self._cleanup.enter_context(pytest.MonkeyPatch.context())
+            inherited.setenv("POLYQUEUE_URL", server.url)
+            inherited.setenv(APPLIED_SETTINGS, str(settings))
+        elif settings and str(settings) not in (os.environ.get(APPLIED_SETTINGS), self._unapplied_settings):
+            self._unapplied_settings = str(settings)
+            self._notify(
+                f"Polyqueue cannot apply {', '.join(settings)}, because its server is already running."
+                " Set them where that server is started"
+            )
         return self._url
 
     def _notify(self, line: str) -> None:
@@ -142,6 +155,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         "shared: one account, set up before any import and reset after each test (the default with polyqueue_queues);"
         " per-test: an account for each test (the default otherwise); default: the server's default accounts",
     )
+    parser.addini("polyqueue_settings", "Server settings, such as POLYQUEUE_SQS_STRICT=true", type="linelist")
     parser.addini("polyqueue_reset_timeout", "How long a reset waits for in-flight messages, such as 3s")
 
 
@@ -193,6 +207,8 @@ def pytest_collection_finish(session: pytest.Session) -> None:
     run = session.config.stash[RUN]
     tests = list(filter(_uses_polyqueue, session.items))
     run.fixture_names = {name for test in tests for name in getattr(test, "fixturenames", ())}
+    if run.mode != "per-test" and tests and not any(getattr(session.config.option, n, None) for n in LISTING_OPTIONS):
+        run.url()  # says if conftest.py or a plugin has chosen settings after the start
     if run.mode == "per-test" and tests and clients_without_account():
         run.early_client_created = "while the tests were imported"
 

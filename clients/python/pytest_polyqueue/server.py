@@ -28,20 +28,22 @@ class Server:
 
     Args:
         notify: shows the user a line, such as that a server is starting.
+        settings: the server settings that the run has chosen, as environment variables.
 
     Raises:
         RuntimeError: if it does not start. The text quotes its output.
     """
 
-    def __init__(self, notify: Callable[[str], None]) -> None:
+    def __init__(self, notify: Callable[[str], None], settings: dict[str, str]) -> None:
         image = os.environ.get("POLYQUEUE_IMAGE")
         container = f"polyqueue-{uuid.uuid4()}"
-        command = _container_command(image, container) if image else _jar_command(notify)
+        command = _container_command(image, container, settings) if image else _jar_command(notify)
         if image:
             notify(f"Polyqueue is starting a container of {image}")
         try:
             self._process = subprocess.Popen(
                 command,
+                env=os.environ | settings,
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 stderr=subprocess.STDOUT,
@@ -107,10 +109,12 @@ def _jar_command(notify: Callable[[str], None]) -> list[str]:
     return [java, "-XX:TieredStopAtLevel=1", "-jar", str(jar), "lease"]
 
 
-def _container_command(image: str, name: str) -> list[str]:
+def _container_command(image: str, name: str, settings: dict[str, str]) -> list[str]:
+    variables = {"POLYQUEUE_AWS_LENIENT": "false"} | settings  # the image is lenient
     return [
         *("docker", "run", "--rm", "--interactive", "--name", name, "--publish", f"127.0.0.1::{CONTAINER_PORT}"),
         *("--env", "POLYQUEUE_DATA_DIR"),  # without a value, which unsets that of the image
+        *(f"--env={variable}={value}" for variable, value in variables.items()),
         image,
         *("--polyqueue.ephemeral=true", "--server.address=0.0.0.0", f"--polyqueue.port={CONTAINER_PORT}"),
     ]

@@ -214,6 +214,24 @@ def test_an_image_is_reached_at_its_published_port(project, server_log, monkeypa
     assert "polyqueue:1 --polyqueue.ephemeral=true" in server_log.read_text()
 
 
+def test_an_image_gets_the_chosen_settings_and_is_not_lenient(project, server_log, monkeypatch):
+    monkeypatch.setenv("POLYQUEUE_IMAGE", "polyqueue:1")
+    monkeypatch.setenv("POLYQUEUE_AWS_KEYS_0_ID", "mine")
+    project.makeini("[pytest]\npolyqueue_settings = POLYQUEUE_SQS_STRICT=true")
+    project.makepyfile(ONE_TEST)
+
+    project.runpytest_subprocess().assert_outcomes(passed=1)
+
+    assert "DIR --env=POLYQUEUE_AWS_LENIENT=false --env=POLYQUEUE_SQS_STRICT=true polyqueue:1" in server_log.read_text()
+
+
+def test_a_running_server_cannot_take_settings(project, monkeypatch):
+    monkeypatch.setenv("POLYQUEUE_SQS_STRICT", "true")
+    project.makepyfile(test_a=ONE_TEST, test_b=ONE_TEST)
+
+    assert project.runpytest_subprocess().stderr.str().count("cannot apply POLYQUEUE_SQS_STRICT") == 1
+
+
 def test_a_start_that_fails_is_quoted_and_not_repeated(project, server_log):
     (server_log.parent / "bin" / "java").write_text(f"#!/bin/sh\necho started >> {server_log}; echo Too old >&2")
     project.makepyfile(test_a=ONE_TEST, test_b=ONE_TEST)

@@ -20,8 +20,16 @@ record RunVariables(Map<String, String> all) {
     /** Variables meant for the tests, the application or another server, which this server must not read. */
     private static final Pattern FOREIGN = Pattern.compile("(POLYQUEUE|SPRING|SERVER|MANAGEMENT|LOGGING|OTEL)_.*");
 
-    /** These change how a server behaves, so a kept server is reused only by runs with the same values. */
-    private static final Pattern SETTINGS = Pattern.compile("JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
+    /**
+     * A run may choose the settings that change how the APIs behave. Misspelled names match too, so that the server
+     * refuses them. Each test client has the same two patterns, for containers.
+     */
+    private static final Pattern CHOOSABLE =
+            Pattern.compile("POLYQUEUE_.*(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*");
+
+    private static final Pattern NEVER_CHOSEN = Pattern.compile("KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$");
+
+    private static final Pattern JAVA_OPTIONS = Pattern.compile("JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
 
     private static final Pattern GARBAGE_COLLECTOR = Pattern.compile("-XX:\\+Use(G1|Parallel|Z|Shenandoah)GC");
 
@@ -57,9 +65,15 @@ record RunVariables(Map<String, String> all) {
         return seconds.isEmpty() ? DEFAULT_KEEP_TIME : Duration.ofSeconds(Long.parseLong(seconds));
     }
 
-    /** The part of a kept server's identity that comes from the variables. */
+    /** These change how a server behaves, so a kept server is reused only by runs with the same values. */
     SortedMap<String, String> settings() {
-        return select(SETTINGS.asMatchPredicate());
+        return select(RunVariables::isSetting);
+    }
+
+    private static boolean isSetting(String name) {
+        return JAVA_OPTIONS.matcher(name).matches()
+                || (CHOOSABLE.matcher(name).matches()
+                        && !NEVER_CHOSEN.matcher(name).find());
     }
 
     /** Whether the options that every JVM of the run gets name a garbage collector. */
@@ -69,12 +83,12 @@ record RunVariables(Map<String, String> all) {
 
     /** A kept server outlives the run, so it gets only what it needs, and none of the run's secrets. */
     Map<String, String> ofKeptServer() {
-        return select(SETTINGS.asMatchPredicate().or(SYSTEM.asMatchPredicate()));
+        return select(SYSTEM.asMatchPredicate().or(RunVariables::isSetting));
     }
 
     /** An ephemeral server inherits more, because an ElasticMQ configuration file can refer to any variable. */
     Map<String, String> ofEphemeralServer() {
-        return select(FOREIGN.asMatchPredicate().negate().or(QUEUES::equals));
+        return select(FOREIGN.asMatchPredicate().negate().or(QUEUES::equals).or(RunVariables::isSetting));
     }
 
     /** Matches names in upper case, because Spring Boot and Windows ignore their case. */

@@ -16,6 +16,9 @@ class RunVariablesTest {
             "AWS_SECRET_ACCESS_KEY", "secret",
             "POLYQUEUE_QUEUES", "queues.yaml",
             "POLYQUEUE_PORT", "1",
+            "POLYQUEUE_DATA_DIR", "real",
+            "POLYQUEUE_AWS_KEYS_0_ID", "real",
+            "POLYQUEUE_AWS_PUBLIC_BASE_URL", "https://queues.example",
             "server_port", "1",
             "SPRING_DATASOURCE_URL", "jdbc:postgresql:shop"));
 

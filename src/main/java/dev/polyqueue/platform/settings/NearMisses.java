@@ -17,6 +17,9 @@ final class NearMisses {
     private static final Pattern SECURITY = Pattern.compile(PREFIX + "_(((AWS|SQS|SNS|OCI|MNS)_)?KEY.*"
             + "|(TLS|SSL|OIDC|OAUTH2?|AUTH|AUTHENTICATION|LOGINS?|USERS|CONSOLE_PASSWORD|CONSOLE_USER)(_.*)?)");
 
+    /** Matches names that ask for stricter checks. Ignoring one would let a test pass that should fail. */
+    private static final Pattern STRICTNESS = Pattern.compile(PREFIX + "_(.*_)?(STRICT|ENFORCE).*");
+
     /** Words that people add to a name to turn something on or off, as in {@code POLYQUEUE_CONSOLE_ENABLED}. */
     private static final Pattern SWITCH = Pattern.compile("_(ENABLED?|DISABLED?|REQUIRED?|NO|MODE|READ_?ONLY)(?=_|$)");
 
@@ -25,6 +28,10 @@ final class NearMisses {
     /** Whether the variable looks like an access restriction, even if it resembles no setting. */
     static boolean isAboutSecurity(String variable) {
         return SECURITY.matcher(withoutSwitches(variable)).matches();
+    }
+
+    static boolean isAboutStrictness(String variable) {
+        return STRICTNESS.matcher(variable).matches();
     }
 
     /** @param setting the environment variable name of an existing setting */

@@ -5,6 +5,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
@@ -14,13 +16,24 @@ record ServerContainer(PolyqueueContainer container) implements LocalServer {
     private static final String OPTIONAL = "optional:";
 
     static LocalServer start(String image) {
-        PolyqueueContainer container =
-                new PolyqueueContainer(DockerImageName.parse(image)).withEnv("POLYQUEUE_TEST_TOOLS", "true");
+        PolyqueueContainer container = new PolyqueueContainer(DockerImageName.parse(image))
+                .withEnv("POLYQUEUE_TEST_TOOLS", "true")
+                .withEnv(TestSettings.ofServer());
+        AtomicReference<String> reason = new AtomicReference<>("");
+        container.withLogConsumer(output -> {
+            if (output.getUtf8String().contains("Cannot start.")) {
+                reason.set(output.getUtf8String());
+            }
+        });
         String queueFiles = System.getenv("POLYQUEUE_QUEUES");
         if (queueFiles != null && !queueFiles.isBlank()) {
             copyQueueFiles(queueFiles, container);
         }
-        container.start();
+        try {
+            container.start();
+        } catch (ContainerLaunchException e) {
+            throw new IllegalStateException("Polyqueue (" + image + ") did not start. " + reason.get(), e);
+        }
         return new ServerContainer(container);
     }
 

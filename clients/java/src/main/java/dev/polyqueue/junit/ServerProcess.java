@@ -44,6 +44,7 @@ final class ServerProcess implements LocalServer {
                         jar.toString(),
                         "lease")
                 .redirectErrorStream(true);
+        builder.environment().putAll(TestSettings.ofServer());
         ServerProcess server;
         try {
             server = new ServerProcess(builder.start());

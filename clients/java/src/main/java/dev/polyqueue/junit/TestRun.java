@@ -6,7 +6,9 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ final class TestRun {
     /** The resources to close at exit, newest first. */
     private static final Deque<AutoCloseable> open = new ConcurrentLinkedDeque<>();
 
+    private static final AtomicBoolean warnedOfSettings = new AtomicBoolean();
+
     private static volatile @Nullable LocalServer started;
     private static @Nullable RuntimeException startFailure;
 
@@ -35,7 +39,16 @@ final class TestRun {
 
     /** Returns the server's URL, starting a server if necessary. */
     static URI server() {
-        return TestSettings.find("url").map(TestRun::parse).orElseGet(TestRun::localServer);
+        Optional<String> url = TestSettings.find("url");
+        if (url.isEmpty()) {
+            return localServer();
+        }
+        Set<String> settings = TestSettings.ofServer().keySet();
+        if (!settings.isEmpty() && !warnedOfSettings.getAndSet(true)) {
+            System.err.println("Polyqueue cannot apply " + String.join(", ", settings)
+                    + ", because its server is already running. Set them where that server is started");
+        }
+        return parse(url.get());
     }
 
     private static URI parse(String url) {

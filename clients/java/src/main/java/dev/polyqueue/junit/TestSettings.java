@@ -8,12 +8,34 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Reads the settings from system properties, environment variables and the annotation. */
 final class TestSettings {
 
+    /** The same two patterns as in the server's launcher. */
+    private static final Pattern CHOOSABLE =
+            Pattern.compile("POLYQUEUE_.*(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*");
+
+    private static final Pattern NEVER_CHOSEN = Pattern.compile("KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$");
+
     private TestSettings() {}
+
+    /** The server settings that the run has chosen, as environment variables. System properties take precedence. */
+    static Map<String, String> ofServer() {
+        Map<String, String> settings = new TreeMap<>();
+        System.getenv().forEach((name, value) -> settings.put(name.toUpperCase(Locale.ROOT), value));
+        for (String name : System.getProperties().stringPropertyNames()) {
+            settings.put(name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT), System.getProperty(name, ""));
+        }
+        settings.keySet()
+                .removeIf(name -> !CHOOSABLE.matcher(name).matches()
+                        || NEVER_CHOSEN.matcher(name).find());
+        return settings;
+    }
 
     /**
      * For {@code reset-timeout}, reads {@code polyqueue.reset-timeout}, falling back to

@@ -36,6 +36,7 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     public PolyqueueContainer(DockerImageName image) {
         super(image);
         withExposedPorts(PORT);
+        withEnv("POLYQUEUE_AWS_LENIENT", "false"); // the image turns it on, but a test should fail where AWS would
         waitingFor(Wait.forHttp(READINESS).forPort(PORT).forStatusCode(200).withStartupTimeout(MAX_START));
     }
 

@@ -1,0 +1,28 @@
+"""The server settings that a test run chooses."""
+
+import os
+import re
+
+import pytest
+
+# The same two patterns as in the server's launcher
+CHOOSABLE = re.compile("POLYQUEUE_.*(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*")
+NEVER_CHOSEN = re.compile("KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$")
+
+
+def chosen_settings(lines: list[str]) -> dict[str, str]:
+    """Returns the lines of ``polyqueue_settings`` as variables, overridden by those of the environment."""
+    settings = {}
+    for line in lines:
+        name, equals, value = (part.strip() for part in line.partition("="))
+        if not equals or not _is_choosable(name):
+            raise pytest.UsageError(
+                f"polyqueue_settings cannot set {name}. It takes the settings of the APIs, as in POLYQUEUE_SQS_STRICT=true"
+            )
+        settings[name] = value
+    settings.update({name.upper(): value for name, value in os.environ.items() if _is_choosable(name.upper())})
+    return dict(sorted(settings.items()))
+
+
+def _is_choosable(name: str) -> bool:
+    return bool(CHOOSABLE.fullmatch(name)) and not NEVER_CHOSEN.search(name)

@@ -1,0 +1,77 @@
+package dev.polyqueue.clients;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.clients.TestRuns.Client;
+import dev.polyqueue.clients.TestRuns.Run;
+import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.PurgeQueueInProgressException;
+
+/** The server settings that a test run chooses. */
+@Slow
+@Timeout(value = 10, unit = MINUTES)
+class RunSettingsIT {
+
+    private static final String STRICT = "POLYQUEUE_SQS_STRICT";
+
+    private TestRuns runs;
+
+    @BeforeEach
+    void createUser(@TempDir Path directory) throws IOException {
+        runs = new TestRuns(directory);
+    }
+
+    @AfterEach
+    void stopServers() throws Exception {
+        runs.endAll();
+        runs.outputOf("stop");
+    }
+
+    @Test
+    void aKeptServerHasTheSettingsAndServesOnlyRunsWithTheSame() throws Exception {
+        Run run = runs.start(Client.JUNIT, Map.of(STRICT, "true", "POLYQUEUE_DATABASE_URL", "jdbc:postgresql:real"));
+        Polyqueue polyqueue = Polyqueue.createAccount(URI.create(run.url()), "sqs: {queues: [{name: orders}]}");
+        try (SqsClient sqs = JUnitClientIT.client(polyqueue)) {
+            sqs.purgeQueue(purge -> purge.queueUrl(polyqueue.queueUrl("orders")));
+            assertThatThrownBy(() -> sqs.purgeQueue(purge -> purge.queueUrl(polyqueue.queueUrl("orders"))))
+                    .isInstanceOf(PurgeQueueInProgressException.class);
+        }
+        run.finish();
+
+        Run same = runs.start("lease", Map.of(STRICT, "true"));
+        assertThat(same.hasStartedAServer()).isFalse();
+        same.finish();
+        runs.start("lease", Map.of()).awaitText("Polyqueue is starting a server");
+    }
+
+    @Test
+    void aMisspelledSettingEndsTheRun() throws Exception {
+        Run run = runs.start("lease", Map.of("POLYQUEUE_SQS_STRIKT", "true", "CI", "true"));
+
+        assertThat(run.exitStatus()).isOne();
+        assertThat(run.output()).contains("Unknown setting POLYQUEUE_SQS_STRIKT", "Did you mean " + STRICT);
+    }
+
+    @Test
+    void aRunningServerCannotTakeSettings() throws Exception {
+        Run run = runs.start(
+                Client.JUNIT,
+                Map.of(STRICT, "true", "POLYQUEUE_URL", TestServer.shared().url()));
+
+        assertThat(run.finish().output()).containsOnlyOnce("cannot apply " + STRICT);
+    }
+}
