@@ -3,6 +3,7 @@ package dev.polyqueue.clients;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.polyqueue.clients.TestRuns.Client;
 import dev.polyqueue.clients.TestRuns.Run;
@@ -11,7 +12,9 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +59,15 @@ class RunSettingsIT {
         assertThat(same.hasStartedAServer()).isFalse();
         same.finish();
         runs.start("lease", Map.of()).awaitText("Polyqueue is starting a server");
+    }
+
+    @Test
+    void theRecipeForSnsValidatorWorks() throws Exception {
+        Path client = Path.of("clients", "node").toAbsolutePath();
+        assumeTrue(Files.exists(client.resolve("node_modules/sns-validator")), "npm ci installs it");
+
+        runs.start(List.of("node", client.resolve("test/sns-validator.js").toString()), Map.of("CI", "true"))
+                .finish();
     }
 
     @Test

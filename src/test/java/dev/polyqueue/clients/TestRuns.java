@@ -101,7 +101,7 @@ final class TestRuns {
         return start(command, Map.of()).finish().output();
     }
 
-    private Run start(List<String> command, Map<String, String> variables) throws IOException {
+    Run start(List<String> command, Map<String, String> variables) throws IOException {
         Path output = project.resolve("output-" + started.size());
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(project.toFile())
