@@ -24,10 +24,10 @@ record RunVariables(Map<String, String> all) {
      * A run may choose the settings that change how the APIs behave. Misspelled names match too, so that the server
      * refuses them. Each test client has the same two patterns, for containers.
      */
-    private static final Pattern CHOOSABLE =
+    static final Pattern CHOOSABLE =
             Pattern.compile("POLYQUEUE_.*(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*");
 
-    private static final Pattern NEVER_CHOSEN = Pattern.compile("KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$");
+    static final Pattern NEVER_CHOSEN = Pattern.compile("KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$");
 
     private static final Pattern JAVA_OPTIONS = Pattern.compile("JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
 

@@ -14,10 +14,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,22 +33,34 @@ class RunSettingsIT {
 
     private static final String STRICT = "POLYQUEUE_SQS_STRICT";
 
-    private TestRuns runs;
+    /** The recipe for sns-validator chooses this too, so that one server is enough. */
+    private static final String CERTIFICATE_URL = "POLYQUEUE_SNS_CERTIFICATE_BASE_URL";
 
-    @BeforeEach
-    void createUser(@TempDir Path directory) throws IOException {
+    private static final String AMAZON = "https://sns.us-east-1.amazonaws.com";
+
+    private static TestRuns runs;
+
+    @BeforeAll
+    static void createUser(@TempDir Path directory) throws IOException {
         runs = new TestRuns(directory);
     }
 
     @AfterEach
-    void stopServers() throws Exception {
+    void endRuns() throws Exception {
         runs.endAll();
+    }
+
+    @AfterAll
+    static void stopServers() throws Exception {
         runs.outputOf("stop");
     }
 
     @Test
     void aKeptServerHasTheSettingsAndServesOnlyRunsWithTheSame() throws Exception {
-        Run run = runs.start(Client.JUNIT, Map.of(STRICT, "true", "POLYQUEUE_DATABASE_URL", "jdbc:postgresql:real"));
+        List<String> command = new ArrayList<>(Client.JUNIT.command);
+        command.add(1, "-Dpolyqueue.sqs.strict=true");
+        Run run =
+                runs.start(command, Map.of(CERTIFICATE_URL, AMAZON, "POLYQUEUE_DATABASE_URL", "jdbc:postgresql:real"));
         Polyqueue polyqueue = Polyqueue.createAccount(URI.create(run.url()), "sqs: {queues: [{name: orders}]}");
         try (SqsClient sqs = JUnitClientIT.client(polyqueue)) {
             sqs.purgeQueue(purge -> purge.queueUrl(polyqueue.queueUrl("orders")));
@@ -55,7 +69,7 @@ class RunSettingsIT {
         }
         run.finish();
 
-        Run same = runs.start("lease", Map.of(STRICT, "true"));
+        Run same = runs.start("lease", Map.of(STRICT, "true", CERTIFICATE_URL, AMAZON));
         assertThat(same.hasStartedAServer()).isFalse();
         same.finish();
         runs.start("lease", Map.of()).awaitText("Polyqueue is starting a server");
@@ -66,7 +80,7 @@ class RunSettingsIT {
         Path client = Path.of("clients", "node").toAbsolutePath();
         assumeTrue(Files.exists(client.resolve("node_modules/sns-validator")), "npm ci installs it");
 
-        runs.start(List.of("node", client.resolve("test/sns-validator.js").toString()), Map.of("CI", "true"))
+        runs.start(List.of("node", client.resolve("test/sns-validator.js").toString()), Map.of(STRICT, "true"))
                 .finish();
     }
 

@@ -52,7 +52,7 @@ final class TestRuns {
                 Path.of("clients", "node").toAbsolutePath().toString());
 
         @SuppressWarnings("ImmutableEnumChecker")
-        private final List<String> command;
+        final List<String> command;
 
         Client(String... command) {
             this.command = List.of(command);

@@ -3,10 +3,17 @@ package dev.polyqueue.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunVariablesTest {
 
@@ -32,6 +39,38 @@ class RunVariablesTest {
     void anEphemeralServerInheritsNoSettingOfTheApplication() {
         assertThat(variables.ofEphemeralServer())
                 .containsOnlyKeys("Path", "JAVA_TOOL_OPTIONS", "AWS_SECRET_ACCESS_KEY", "POLYQUEUE_QUEUES");
+    }
+
+    /** A new setting outside these groups must not match by accident. */
+    @Test
+    void aRunCanChooseOnlyTheSettingsOfTheApis() throws IOException {
+        Map<String, String> all = Pattern.compile("\\| `(POLYQUEUE_\\w+)` \\|")
+                .matcher(Files.readString(Path.of("docs/operations/configuration.md")))
+                .results()
+                .collect(Collectors.toMap(row -> row.group(1), row -> "value"));
+        RunVariables run = new RunVariables(all);
+
+        assertThat(run.settings().keySet())
+                .contains("POLYQUEUE_SQS_STRICT", "POLYQUEUE_SNS_ENFORCE_QUEUE_POLICIES", "POLYQUEUE_AWS_LENIENT")
+                .containsExactlyInAnyOrderElementsOf(all.keySet().stream()
+                        .filter(name -> name.matches("POLYQUEUE_(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY)_.*"))
+                        .filter(name -> !name.matches(".*_(KEYS_.*|PUBLIC_BASE_URL|CORS_ORIGINS)"))
+                        .toList());
+        assertThat(run.ofKeptServer()).isEqualTo(run.settings());
+        assertThat(run.ofEphemeralServer()).containsAllEntriesOf(run.settings());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "clients/java/src/main/java/dev/polyqueue/junit/TestSettings.java",
+                "clients/python/pytest_polyqueue/settings.py",
+                "clients/node/lib/settings.js"
+            })
+    void eachClientSelectsTheSameSettings(Path source) {
+        assertThat(source)
+                .content(StandardCharsets.UTF_8)
+                .contains(RunVariables.CHOOSABLE.pattern(), RunVariables.NEVER_CHOSEN.pattern());
     }
 
     @ParameterizedTest

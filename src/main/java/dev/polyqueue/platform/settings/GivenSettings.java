@@ -81,9 +81,7 @@ final class GivenSettings {
         String upper = name.toUpperCase(Locale.ROOT).replace('-', '_');
         List<String> candidates = known.get().stream()
                 .flatMap(KnownSetting::variables)
-                .filter(variable -> NearMisses.isAboutSecurity(upper)
-                        || NearMisses.isAboutStrictness(upper)
-                        || NearMisses.isNear(upper, variable))
+                .filter(variable -> NearMisses.isAboutSecurity(upper) || NearMisses.isNear(upper, variable))
                 .toList();
         if (!candidates.isEmpty()) {
             throw unknown(name, VARIABLE, nearest(upper, candidates.stream()));

@@ -17,8 +17,8 @@ final class NearMisses {
     private static final Pattern SECURITY = Pattern.compile(PREFIX + "_(((AWS|SQS|SNS|OCI|MNS)_)?KEY.*"
             + "|(TLS|SSL|OIDC|OAUTH2?|AUTH|AUTHENTICATION|LOGINS?|USERS|CONSOLE_PASSWORD|CONSOLE_USER)(_.*)?)");
 
-    /** Matches names that ask for stricter checks. Ignoring one would let a test pass that should fail. */
-    private static final Pattern STRICTNESS = Pattern.compile(PREFIX + "_(.*_)?(STRICT|ENFORCE).*");
+    /** Words that choose how strict the server is. Ignoring a name with one could let a test pass that should fail. */
+    private static final List<String> STRICTNESS = List.of("_STRICT", "_ENFORCE", "_LENIENT");
 
     /** Words that people add to a name to turn something on or off, as in {@code POLYQUEUE_CONSOLE_ENABLED}. */
     private static final Pattern SWITCH = Pattern.compile("_(ENABLED?|DISABLED?|REQUIRED?|NO|MODE|READ_?ONLY)(?=_|$)");
@@ -30,10 +30,6 @@ final class NearMisses {
         return SECURITY.matcher(withoutSwitches(variable)).matches();
     }
 
-    static boolean isAboutStrictness(String variable) {
-        return STRICTNESS.matcher(variable).matches();
-    }
-
     /** @param setting the environment variable name of an existing setting */
     static boolean isNear(String variable, String setting) {
         String given = variable.replace("_", "");
@@ -41,6 +37,7 @@ final class NearMisses {
         if (variable.startsWith(PREFIX + "_")) {
             return isMisspelled(given.substring(PREFIX.length()), meant)
                     || hasOnlyWordsOf(variable, setting)
+                    || STRICTNESS.stream().anyMatch(word -> variable.contains(word) && setting.contains(word))
                     || withoutSwitches(variable).equals(setting);
         }
         return given.endsWith(meant) && distance(given.substring(0, given.length() - meant.length()), PREFIX) <= 2;

@@ -5,8 +5,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import org.testcontainers.containers.ContainerLaunchException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
@@ -14,27 +14,49 @@ import org.testcontainers.utility.MountableFile;
 record ServerContainer(PolyqueueContainer container) implements LocalServer {
 
     private static final String OPTIONAL = "optional:";
+    private static final String CANNOT_START = "Cannot start.";
 
     static LocalServer start(String image) {
         PolyqueueContainer container = new PolyqueueContainer(DockerImageName.parse(image))
                 .withEnv("POLYQUEUE_TEST_TOOLS", "true")
                 .withEnv(TestSettings.ofServer());
-        AtomicReference<String> reason = new AtomicReference<>("");
-        container.withLogConsumer(output -> {
-            if (output.getUtf8String().contains("Cannot start.")) {
-                reason.set(output.getUtf8String());
-            }
-        });
         String queueFiles = System.getenv("POLYQUEUE_QUEUES");
         if (queueFiles != null && !queueFiles.isBlank()) {
             copyQueueFiles(queueFiles, container);
         }
-        try {
-            container.start();
-        } catch (ContainerLaunchException e) {
-            throw new IllegalStateException("Polyqueue (" + image + ") did not start. " + reason.get(), e);
-        }
+        startOrFail(container);
         return new ServerContainer(container);
+    }
+
+    /** Testcontainers would wait minutes for a server that has refused a setting, and then not say why. */
+    static void startOrFail(PolyqueueContainer container) {
+        CompletableFuture<Boolean> started = new CompletableFuture<>();
+        container.withLogConsumer(output -> {
+            String line = output.getUtf8String();
+            if (line.contains(CANNOT_START)) {
+                started.completeExceptionally(new IllegalStateException(line.substring(line.indexOf(CANNOT_START))));
+            }
+        });
+        Thread starter = new Thread(
+                () -> {
+                    try {
+                        container.start();
+                        started.complete(true);
+                    } catch (RuntimeException | Error e) {
+                        started.completeExceptionally(e);
+                    }
+                },
+                "polyqueue-container");
+        starter.setDaemon(true);
+        starter.start();
+        try {
+            started.get(); // the container's start has its own deadline
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("The container of Polyqueue did not start: " + e.getCause(), e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while the container of Polyqueue was starting", e);
+        }
     }
 
     private static void copyQueueFiles(String names, PolyqueueContainer container) {
