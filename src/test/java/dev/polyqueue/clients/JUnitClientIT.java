@@ -110,6 +110,16 @@ class JUnitClientIT {
     }
 
     @Test
+    void aWarningNamesTheSettingThatWouldAcceptAMistake() {
+        assertThatThrownBy(() -> client(polyqueue)
+                        .createQueue(create ->
+                                create.queueName("named").attributesWithStrings(Map.of("QueueName", "named"))))
+                .isInstanceOf(SqsException.class);
+
+        assertThat(polyqueue.warnings()).singleElement().asString().contains("POLYQUEUE_AWS_LENIENT=true");
+    }
+
+    @Test
     void eventsAreSelectedAndRead() {
         String body = "{\"id\":42,\"to\":{\"emails\":[\"a+b@c.example\"]},\"text\":\"\\\"\u00e9\\\" & \\\\\"}\n";
         MessageAttributeValue red = MessageAttributeValue.builder()

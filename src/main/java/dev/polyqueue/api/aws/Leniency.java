@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.platform.AccountWarnings;
 import java.util.Collections;
 import java.util.Set;
 import org.apache.commons.lang3.StringUtils;
@@ -10,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Decides about the few mistakes that other emulators accept and AWS does not, by {@code polyqueue.aws.lenient}. The
- * error of a refusal must be that of AWS, so only the log can name the setting.
+ * error of a refusal must be that of AWS, so only a warning can name the setting.
  */
 @Component
 public class Leniency {
@@ -23,13 +24,15 @@ public class Leniency {
     private record Warning(String account, String mistake) {}
 
     private final boolean lenient;
+    private final AccountWarnings warnings;
     private final Set<Warning> warned = Collections.newSetFromMap(Caffeine.newBuilder()
             .maximumSize(MAX_WARNED)
             .<Warning, Boolean>build()
             .asMap());
 
-    Leniency(AwsSettings settings) {
+    Leniency(AwsSettings settings, AccountWarnings warnings) {
         this.lenient = settings.lenient();
+        this.warnings = warnings;
     }
 
     /**
@@ -39,13 +42,14 @@ public class Leniency {
      */
     public boolean tolerates(AwsCaller caller, String mistake) {
         String text = StringUtils.abbreviate(mistake, MAX_MISTAKE_CHARS).replaceAll("[^ -~]", "?");
+        String warning = text
+                + (lenient
+                        ? ". Expect AWS to refuse that. Polyqueue accepts it because polyqueue.aws.lenient is on"
+                        : ". To accept that, as other emulators do, set polyqueue.aws.lenient"
+                                + " (POLYQUEUE_AWS_LENIENT=true)");
+        warnings.add(caller.account(), warning);
         if (warned.add(new Warning(caller.account(), text))) {
-            log.warn(
-                    lenient
-                            ? "{}. Expect AWS to refuse that. Polyqueue accepts it because polyqueue.aws.lenient is on"
-                            : "{}. To accept that, as other emulators do, set polyqueue.aws.lenient"
-                                    + " (POLYQUEUE_AWS_LENIENT=true)",
-                    text);
+            log.warn(warning);
         }
         return lenient;
     }
