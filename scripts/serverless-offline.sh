@@ -26,6 +26,7 @@ export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test SLS_TELEMETRY_DISABLED=
 : > output
 node_modules/.bin/serverless offline start >> output 2>&1 &
 framework=$!
+disown # or the shell would report its end as a failure
 trap 'kill -KILL $framework 2> /dev/null || true; cat output; call DeleteQueue || true' EXIT
 
 # call <action> [parameters]

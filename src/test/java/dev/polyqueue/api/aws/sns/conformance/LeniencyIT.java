@@ -29,7 +29,7 @@ class LeniencyIT {
 
     private static final String UNKNOWN_ATTRIBUTE = "Attributes Reason: AttributeName";
 
-    /** What serverless-offline-sqs 8.0.0 sends for the project of {@code scripts/serverless-offline.sh}. */
+    /** As recorded from serverless-offline-sqs 8.0.0, which {@code scripts/serverless-offline.sh} runs. */
     private static final String REQUEST_OF_THE_PLUGIN =
             "{\"QueueName\":\"orders\",\"Attributes\":{\"QueueName\":\"orders\",\"VisibilityTimeout\":\"45\"}}";
 
