@@ -55,7 +55,7 @@ export class PublishForm extends Component {
     const isSettled = this.props.topic.subscriptions.every(({ waiting }) => waiting === 0);
     try {
       const { history } = await get('/tail/message', { id, account: this.props.topic.account });
-      this.setState(state => state.id === id ? { events: history.filter(({ topic, type }) => topic && type !== 'published') } : null);
+      this.setState(state => state.id === id ? { events: latestOfEach(history) } : null);
       if (isSettled && id === this.state.id) {
         this.live?.stop();
       }
@@ -98,4 +98,14 @@ export class PublishForm extends Component {
       events?.length > 0 && ol({ class: 'life outcomes' }, events.map(event =>
         li({ key: event.number }, eventName(event), div(event.subscriptionName, event.reason && div({ class: 'note' }, event.reason)))))];
   }
+}
+
+/**
+ * Keeps the latest outcome for each subscription.
+ *
+ * @param {Schemas['EventView'][]} history
+ */
+function latestOfEach(history) {
+  const outcomes = history.filter(({ topic, type }) => topic && type !== 'published');
+  return [...new Map(outcomes.map(event => [event.subscription ?? event.type, event])).values()];
 }

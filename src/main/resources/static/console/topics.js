@@ -304,7 +304,7 @@ export class TopicScreen extends Component {
     return [tr({ key: name },
       td({ class: 'name' }, div(queue ? link(queue) : code(endpoint)),
         div(small([label === name && name, elsewhere, format].filter(Boolean).join(' · '))),
-        div({ class: 'narrow' }, small(`${count(delivered)} delivered · ${count(skipped)} skipped · ${count(failed)} failed`)),
+        div({ class: 'narrow' }, Object.entries({ delivered, skipped, failed }).map(([outcome, value]) => div(small(`${count(value)} ${outcome}`)))),
         deadLetterQueue && div(small('Dead letters go to ', link(deadLetterQueue))),
         note && p({ class: 'note' }, note),
         failure && this.problem(subscription)),

@@ -62,6 +62,10 @@ class TopicsBrowserIT {
 
         pages.seeText("connection refused");
         pages.picture("topic");
+        pages.see(By.linkText(name)).click();
+        pages.see(By.cssSelector(".list a.row")).click();
+        pages.see(By.xpath("//dt[.='Topic']/following-sibling::dd[1]/a")).click();
+        pages.seeTexts(".address code", "acs:mns:cn-local:1234567890123456:/topics/" + name);
         pages.open("topics?search=" + client.account);
         pages.seeText("Cannot deliver to to-web");
         pages.picture("topics");
@@ -126,6 +130,7 @@ class TopicsBrowserIT {
         pages.fill("Body", "Hello");
         pages.press("Publish");
         pages.seeText("its filter policy does not match");
+        assertThat(pages.texts(".publish .happening")).containsExactlyInAnyOrder("Pushed", "Skipped", "Push abandoned");
         pages.picture("publish");
         pages.press("+ Add an attribute");
         pages.fill("Name of attribute 1", "color");
@@ -133,9 +138,9 @@ class TopicsBrowserIT {
         pages.press("Publish");
         await().untilAsserted(() -> assertThat(pages.texts(".subscriptions .narrow"))
                 .containsExactlyInAnyOrder(
-                        "2 delivered · 0 skipped · 0 failed",
-                        "1 delivered · 1 skipped · 0 failed",
-                        "0 delivered · 0 skipped · 2 failed"));
+                        "2 delivered" + "0 skipped" + "0 failed",
+                        "1 delivered" + "1 skipped" + "0 failed",
+                        "0 delivered" + "0 skipped" + "2 failed"));
 
         for (String queue : new String[] {raw, red}) {
             pages.see(By.linkText(Sns.nameOf(queue))).click();
@@ -200,7 +205,10 @@ class TopicsBrowserIT {
         pages.seeText("counts add up the copies in 2 consumer groups");
         pages.see(By.cssSelector(".hour .curves"));
         pages.picture("queues-with-groups");
-        pages.see(By.linkText(name)).click();
+        pages.open("diagram?search=" + name);
+        pages.seeText("in 2 groups");
+        pages.picture("diagram-with-groups");
+        pages.see(By.cssSelector("a.node.queue")).click();
         pages.see(By.linkText("Consumer groups")).click();
         pages.see(By.xpath("//td//button[.='Delete']")).click();
         pages.see(By.cssSelector("dialog input")).sendKeys("large <b>sums</b>", Keys.ENTER);
