@@ -59,6 +59,7 @@ class TopicsBrowserIT {
         pages.fill("Tag", "news");
         pages.press("Publish");
         pages.seeText("Pushed");
+        pages.seeText("Push failed");
 
         pages.seeText("connection refused");
         pages.picture("topic");
