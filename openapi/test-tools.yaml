@@ -36,7 +36,7 @@ paths:
 
         This request never changes a message. The latest events are kept in memory, up to `POLYQUEUE_HISTORY_SIZE`.
 
-        Events can also be selected by a field of a JSON body, such as `body.customer.id=42`, and by a message attribute, such as `attribute.color=red`. Bodies are matched as they are, inside Base64, and inside the envelopes of SNS, MNS, CloudEvents and Celery.
+        Events can also be selected by a field of a JSON body, such as `body.customer.id=42`, and by a message attribute, such as `attribute.color=red`. Such a value is a JSON literal, or else a string, and types are compared: `42` is a number and `"42"` is a string. Unless `raw` is set, bodies also match inside Base64, and inside the envelopes of SNS, MNS, CloudEvents and Celery. They never match inside a JSON string.
       operationId: findEvents
       parameters:
       - name: after
@@ -83,6 +83,13 @@ paths:
         schema:
           type: string
           default: 3s
+      - name: allowPending
+        in: query
+        description: "Lets `exactly=0` pass although the application has not finished its messages, as in a test of a producer. Otherwise it fails if a message was sent and nobody in the account has asked for messages by the end of `wait`, or if a message is still in flight after `settle`"
+        required: false
+        schema:
+          type: boolean
+          default: false
       - name: account
         in: query
         description: "The account that the request is about, 12 digits or `default`"
@@ -137,6 +144,12 @@ paths:
         description: A part of the body
         schema:
           type: string
+      - name: raw
+        in: query
+        description: "Compares `body`, `bodyContains` and fields only with the body as it was sent, not inside Base64 or an envelope"
+        schema:
+          type: boolean
+          default: false
       responses:
         "200":
           description: The selected events
@@ -277,6 +290,13 @@ paths:
         schema:
           type: string
           default: 3s
+      - name: allowPending
+        in: query
+        description: "Lets `exactly=0` pass although the application has not finished its messages, as in a test of a producer. Otherwise it fails if a message was sent and nobody in the account has asked for messages by the end of `wait`, or if a message is still in flight after `settle`"
+        required: false
+        schema:
+          type: boolean
+          default: false
       - name: account
         in: query
         description: "The account that the request is about, 12 digits or `default`"

@@ -79,9 +79,13 @@ export interface Polyqueue {
   expect(source: Source, type?: EventType, options?: EventCriteria & Count): Promise<QueueEvent[]>;
   expect(source: Source, options: EventCriteria & Count): Promise<QueueEvent[]>;
 
-  /** Waits for the account to become idle, then checks that no event matches. The default type is as for expect. */
-  expectNone(source: Source, type?: EventType, options?: EventCriteria & Pick<Count, 'settle'>): Promise<void>;
-  expectNone(source: Source, options: EventCriteria & Pick<Count, 'settle'>): Promise<void>;
+  /**
+   * Waits for the account to become idle, then checks that no event matches. The default type is as for expect. Unless
+   * allowPending is set, it also fails if a message was sent and nobody in the account asks for messages in time, or if
+   * a message is still in flight after settle.
+   */
+  expectNone(source: Source, type?: EventType, options?: EventCriteria & Pick<Count, 'settle' | 'allowPending'>): Promise<void>;
+  expectNone(source: Source, options: EventCriteria & Pick<Count, 'settle' | 'allowPending'>): Promise<void>;
 
   /** Returns the matching events so far, oldest first. */
   events(source?: Source, type?: EventType, options?: EventCriteria): Promise<QueueEvent[]>;
@@ -184,15 +188,20 @@ export interface Count extends Wait {
   exactly?: number;
   /** How long `exactly` waits for the account to become idle, 3 seconds by default. */
   settle?: Duration;
+  /** For a check for none: the application need not have finished its messages, as in a test of a producer. */
+  allowPending?: boolean;
 }
 
-/** Body criteria also look inside Base64 and envelopes. */
+/** Body criteria also look inside Base64 and envelopes, unless raw is set. They never look inside a JSON string. */
 export interface EventCriteria {
-  /** Values in a JSON body by path, such as { orderId: '42', 'customer.emails.0': 'a@b.example' }. */
+  /** Values in a JSON body by path, such as { orderId: '42', 'customer.emails.0': 'a@b.example' }. 10 does not match '10'. */
   fields?: Record<string, unknown>;
+  /** A number matches only an attribute of the type Number. A string matches the text of any type. */
   attributes?: Record<string, string | number>;
   body?: string;
   bodyContains?: string;
+  /** Compares fields, body and bodyContains only with the body as it was sent. */
+  raw?: boolean;
   messageId?: string;
   messageGroup?: string;
   consumerGroup?: string;

@@ -11,8 +11,8 @@ const RESPONSE_MILLIS = 120_000;
 const LONGEST_WAIT_MILLIS = 600_000; // the server's limit
 
 const ACCOUNT_MODES = ['per-test', 'shared', 'default'];
-const COUNT = ['atLeast', 'exactly', 'wait', 'settle'];
-const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'messageId', 'messageGroup', 'consumerGroup', 'subscription', 'after'];
+const COUNT = ['atLeast', 'exactly', 'wait', 'settle', 'allowPending'];
+const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'raw', 'messageId', 'messageGroup', 'consumerGroup', 'subscription', 'after'];
 const REQUEST = ['queue', 'topic', 'outcome', 'error', 'fault', 'after'];
 const FAULT = ['queue', 'topic', 'error', 'entries', 'delay', 'drop', 'duplicate', 'reorder', 'times', 'probability', 'seed', 'expiresIn'];
 /** The options that narrow a check or a fault. Silently dropping one would match more than was meant. */
@@ -89,7 +89,7 @@ class Polyqueue {
 
   async expectNone(source, ...rest) {
     const [type, options] = textAndOptions(rest);
-    await this.expect(source, type, { ...checked(options, [...EVENT, 'settle']), exactly: 0 });
+    await this.expect(source, type, { ...checked(options, [...EVENT, 'settle', 'allowPending']), exactly: 0 });
   }
 
   async events(source, ...rest) {
@@ -282,7 +282,7 @@ function prefixed(prefix, values) {
       if (['RegExp', 'Function', 'AsyncFunction', 'Promise'].includes(kindOf(value)) || value?.asymmetricMatch) {
         throw new TypeError(`The server compares ${prefix}${name}, so it takes a plain value, and no pattern, matcher or promise`);
       }
-      return [prefix + name, typeof value === 'object' ? JSON.stringify(value) : String(value)];
+      return [prefix + name, ['object', 'string'].includes(typeof value) ? JSON.stringify(value) : String(value)];
     }),
   );
 }

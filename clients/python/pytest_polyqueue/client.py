@@ -2,6 +2,7 @@
 
 import base64
 import datetime
+import decimal
 import http.client
 import json
 import os
@@ -149,6 +150,7 @@ class Polyqueue:
         exactly: int | None = None,
         wait: Duration | None = None,
         settle: Duration | None = None,
+        allow_pending: bool = False,
         **criteria: Any,
     ) -> list[Json]:
         """Waits for matching events and returns them.
@@ -162,16 +164,27 @@ class Polyqueue:
             exactly: the exact number, instead of ``at_least``. Counted once the account is idle, to catch extra events.
             wait: how long to wait for them.
             settle: how long ``exactly`` waits for the account to become idle, 3 seconds by default.
+            allow_pending: for ``exactly=0``, see :meth:`expect_none`.
             criteria: as for :meth:`events`.
         """
         selected = _event_query(queue, type or ("published" if "topic" in criteria else "sent"), **criteria)
-        return self._list("events", selected | self._count(at_least, exactly, wait, settle))
+        return self._list("events", selected | self._count(at_least, exactly, wait, settle, allow_pending))
 
     def expect_none(
-        self, queue: str | None = None, type: str | None = None, *, settle: Duration | None = None, **criteria: Any
+        self,
+        queue: str | None = None,
+        type: str | None = None,
+        *,
+        settle: Duration | None = None,
+        allow_pending: bool = False,
+        **criteria: Any,
     ) -> None:
-        """Waits for the account to become idle, then checks that no event matches. See :meth:`expect`."""
-        self.expect(queue, type, exactly=0, settle=settle, **criteria)
+        """Waits for the account to become idle, then checks that no event matches. See :meth:`expect`.
+
+        It also fails if a message was sent and nobody in the account asks for messages in time, or if a message is
+        still in flight after ``settle``. ``allow_pending=True`` says that this is intended, as in a test of a producer.
+        """
+        self.expect(queue, type, exactly=0, settle=settle, allow_pending=allow_pending, **criteria)
 
     def events(self, queue: str | None = None, type: str | None = None, **criteria: Any) -> list[Json]:
         """Returns the matching events so far, oldest first.
@@ -184,7 +197,8 @@ class Polyqueue:
             criteria: ``fields`` (values in a JSON body by path, such as ``{"customer.id": 7}``), ``attributes``,
                 ``body``, ``body_contains``, ``message_id``, ``message_group``, ``consumer_group``, ``topic``,
                 ``subscription`` (its name, ARN or endpoint, or the name of its queue), and ``after`` (the ``number`` of
-                an event or request). Body criteria also look inside Base64 and envelopes.
+                an event or request). Types are compared: ``10`` does not match ``"10"``, and JSON that was serialized
+                twice is no object. Body criteria also look inside Base64 and envelopes, unless ``raw`` is true.
         """
         return self._list("events", _event_query(queue, type, **criteria))
 
@@ -196,13 +210,15 @@ class Polyqueue:
         exactly: int | None = None,
         wait: Duration | None = None,
         settle: Duration | None = None,
+        allow_pending: bool = False,
         **criteria: Any,
     ) -> list[Json]:
         """Waits for matching requests to be answered, and returns them. See :meth:`requests` and :meth:`expect`.
 
         ``expect_request("DeleteMessage", queue="orders", outcome="failed")``
         """
-        return self._list("requests", _request_query(action, **criteria) | self._count(at_least, exactly, wait, settle))
+        count = self._count(at_least, exactly, wait, settle, allow_pending)
+        return self._list("requests", _request_query(action, **criteria) | count)
 
     def requests(self, action: str | None = None, **criteria: Any) -> list[Json]:
         """Returns the matching requests so far, including refused ones, oldest first.
@@ -361,12 +377,15 @@ class Polyqueue:
     def _wait(self, wait: Duration | None) -> str | None:
         return _duration(_first(wait, self._timeout))
 
-    def _count(self, at_least: int | None, exactly: int | None, wait: Duration | None, settle: Duration | None) -> Json:
+    def _count(
+        self, at_least: int | None, exactly: int | None, wait: Duration | None, settle: Duration | None, pending: bool
+    ) -> Json:
         return {
             "atLeast": 1 if at_least is None and exactly is None else at_least,
             "exactly": exactly,
             "wait": self._wait(wait),
             "settle": _duration(settle),
+            "allowPending": pending or None,
         }
 
     def _list(self, path: str, query: Json) -> list[Json]:
@@ -443,6 +462,7 @@ def _event_query(
     attributes: Mapping[str, object] | None = None,
     body: str | None = None,
     body_contains: str | None = None,
+    raw: bool = False,
     message_id: str | None = None,
     message_group: str | None = None,
     consumer_group: str | None = None,
@@ -460,9 +480,10 @@ def _event_query(
         "messageGroup": message_group,
         "body": body,
         "bodyContains": body_contains,
+        "raw": raw or None,
         "after": after,
-        **{f"body.{path}": _text(value) for path, value in (fields or {}).items()},
-        **{f"attribute.{name}": _text(value) for name, value in (attributes or {}).items()},
+        **{f"body.{path}": _literal(value) for path, value in (fields or {}).items()},
+        **{f"attribute.{name}": _literal(value) for name, value in (attributes or {}).items()},
     }
 
 
@@ -494,11 +515,15 @@ def _duration(value: Duration | None) -> str | None:
     return f"{round(seconds * 1000)}ms"
 
 
+def _literal(value: object) -> str:
+    """Formats an expected value as JSON. A value that JSON lacks, such as a UUID, stands for its string."""
+    if isinstance(value, decimal.Decimal):
+        return str(value)
+    return json.dumps(value, separators=(",", ":"), ensure_ascii=False, default=str)
+
+
 def _text(value: object) -> str:
-    """Formats a value as the server compares it: booleans, None, lists and dictionaries as JSON."""
-    if value is None or isinstance(value, bool | list | tuple | dict):
-        return json.dumps(value, separators=(",", ":"), ensure_ascii=False)
-    return str(value)
+    return _literal(value) if isinstance(value, bool) else str(value)
 
 
 def _first(value: Duration | None, default: Duration) -> Duration:

@@ -49,8 +49,10 @@ def test_checks_can_fail(account, orders):
     account.expect_none(topic="news")
     account.await_idle("orders")
     orders.send_message(MessageBody="one")
+    account.expect_none(topic="news", allow_pending=True)
 
     for check in (
+        lambda: account.expect_none(topic="news", wait=0, settle=0),
         lambda: account.expect("orders", at_least=2, wait=0),
         lambda: account.expect(topic="news", wait=0),
         lambda: account.expect_none("orders"),

@@ -54,6 +54,10 @@ operations:
         schema: {type: string}
       body: {in: query, description: The complete body, schema: {type: string}}
       bodyContains: {in: query, description: A part of the body, schema: {type: string}}
+      raw:
+        in: query
+        description: Compares `body`, `bodyContains` and fields only with the body as it was sent, not inside Base64 or an envelope
+        schema: {type: boolean, default: false}
     responses: {'200': {content: {text/event-stream: {schema: {type: string}}}}}
   awaitIdle:
     parameters: {queue: {example: empty}}

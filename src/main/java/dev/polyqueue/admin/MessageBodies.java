@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -16,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Extracts an application's payload from the wrappers that SDKs, frameworks and topics put around it: Base64, JSON in a
@@ -34,22 +36,72 @@ public final class MessageBodies {
 
     private MessageBodies() {}
 
+    /** An encoding or envelope around a payload. */
+    public enum Wrapper {
+        BASE64("Base64"),
+        /** The result of serializing a text, which is often JSON already. */
+        JSON_STRING("a JSON string"),
+        SNS("an SNS envelope"),
+        MNS("an MNS envelope"),
+        CLOUD_EVENT("a CloudEvent"),
+        CELERY("a Celery envelope");
+
+        private final String label;
+
+        Wrapper(String label) {
+            this.label = label;
+        }
+
+        /** The name in a sentence, such as "an SNS envelope". */
+        public String label() {
+            return label;
+        }
+    }
+
+    /**
+     * A text or a JSON value that was found in a body.
+     *
+     * @param wrappers the wrappers around it, outermost first; empty if it is in the body as it was sent
+     */
+    public record Content<T>(T value, List<Wrapper> wrappers) {
+
+        private <U> Content<U> with(U part) {
+            return new Content<>(part, wrappers);
+        }
+
+        private <U> Content<U> inside(Wrapper wrapper, U inner) {
+            return new Content<>(
+                    inner, Stream.concat(wrappers.stream(), Stream.of(wrapper)).toList());
+        }
+    }
+
     /** The body as UTF-8 text, followed by each decoded layer, outermost first. Has 1 to 8 elements. */
-    public static List<String> layers(byte[] body) {
-        List<String> layers = new ArrayList<>();
-        String layer = new String(body, StandardCharsets.UTF_8);
+    public static List<Content<String>> contents(byte[] body) {
+        List<Content<String>> layers = new ArrayList<>();
+        Content<String> layer = new Content<>(new String(body, StandardCharsets.UTF_8), List.of());
         while (layer != null && layers.size() < MAX_LAYERS) {
             layers.add(layer);
-            layer = unwrap(layer.strip());
+            layer = unwrap(layer);
         }
         return layers;
     }
 
-    /** The innermost of the {@link #layers}, for display; null if that is the body itself. */
-    public static @Nullable String decoded(byte[] body) {
-        List<String> layers = layers(body);
+    /** The texts of the {@link #contents}. */
+    public static List<String> layers(byte[] body) {
+        return contents(body).stream().map(Content::value).toList();
+    }
+
+    /** The innermost of the {@link #contents}, for display. */
+    public static Content<String> payload(byte[] body) {
+        List<Content<String>> layers = contents(body);
         boolean mayBeAWord = body.length == 4 && body[3] != '='; // many are valid Base64 by chance
-        return layers.size() == 1 || mayBeAWord ? null : layers.get(layers.size() - 1);
+        return layers.get(mayBeAWord ? 0 : layers.size() - 1);
+    }
+
+    /** The text of the {@link #payload}; null if that is the body itself. */
+    public static @Nullable String decoded(byte[] body) {
+        Content<String> payload = payload(body);
+        return payload.wrappers.isEmpty() ? null : payload.value;
     }
 
     /**
@@ -58,50 +110,50 @@ public final class MessageBodies {
      * finds the keyword arguments of a Celery task by their names.
      */
     public static List<String> fields(byte[] body, String path) {
-        return valuesAt(body, path).stream().map(MessageBodies::text).distinct().toList();
+        return valuesAt(body, List.of(path.split("\\.", -1))).stream()
+                .map(found -> text(found.value))
+                .distinct()
+                .toList();
     }
 
     /**
-     * Whether one of the {@link #fields} has a value. Strings are compared as text and everything else as JSON, so that
-     * {@code 10} is {@code 10.0}, and neither spaces nor the order of keys matter.
+     * Like {@link #fields}, but returns JSON values with their wrappers.
+     *
+     * @param path the names and array indexes; empty for each layer that is JSON
      */
-    public static boolean hasField(byte[] body, String path, String value) {
-        return valuesAt(body, path).stream()
-                .anyMatch(node -> node.isString()
-                        ? node.stringValue().equals(value)
-                        : node.equals(MessageBodies::compareScalars, parseAny(value)));
-    }
-
-    private static int compareScalars(JsonNode one, JsonNode other) {
-        if (one.isNumber() && other.isNumber()) {
-            return one.decimalValue().compareTo(other.decimalValue());
-        }
-        return one.equals(other) ? 0 : 1;
-    }
-
-    /** The innermost first. */
-    private static List<JsonNode> valuesAt(byte[] body, String path) {
-        List<JsonNode> values = new ArrayList<>();
-        for (String layer : layers(body)) {
-            JsonNode root = parse(layer.strip());
-            JsonNode value = at(root, path);
-            if (value.isMissingNode() && isCeleryCall(root)) {
-                value = at(root.path(1), path);
+    public static List<Content<JsonNode>> valuesAt(byte[] body, List<String> path) {
+        List<Content<JsonNode>> values = new ArrayList<>();
+        for (Content<String> layer : contents(body)) {
+            JsonNode root = parse(layer.value.strip());
+            Content<JsonNode> found = at(layer.with(root), path);
+            if (found.value.isMissingNode() && isCeleryCall(root)) {
+                found = at(layer.with(root.path(1)), path);
             }
-            if (!value.isMissingNode()) {
-                values.add(0, value);
+            if (!found.value.isMissingNode()) {
+                values.add(0, found);
             }
         }
         return values;
     }
 
-    private static JsonNode at(JsonNode root, String path) {
-        JsonNode node = root;
-        for (String part : path.split("\\.", -1)) {
-            node = node.isString() ? parse(node.stringValue().strip()) : node;
-            node = node.isArray() && part.matches("[0-9]{1,9}") ? node.path(Integer.parseInt(part)) : node.path(part);
+    /** Reads a text as a JSON literal, or else as a string. */
+    public static JsonNode literal(String text) {
+        JsonNode json = parseAny(text);
+        return json.isMissingNode() ? StringNode.valueOf(text) : json;
+    }
+
+    private static Content<JsonNode> at(Content<JsonNode> root, List<String> path) {
+        Content<JsonNode> found = root;
+        for (String step : path) {
+            if (found.value.isString()) {
+                found = found.inside(
+                        Wrapper.JSON_STRING, parse(found.value.stringValue().strip()));
+            }
+            JsonNode node = found.value;
+            found = found.with(
+                    node.isArray() && step.matches("[0-9]{1,9}") ? node.path(Integer.parseInt(step)) : node.path(step));
         }
-        return node;
+        return found;
     }
 
     /** Celery's body is an array of positional arguments, keyword arguments and callbacks. */
@@ -109,32 +161,48 @@ public final class MessageBodies {
         return node.size() == 3 && node.path(0).isArray() && node.path(2).has("callbacks");
     }
 
-    private static @Nullable String unwrap(String text) {
+    private static @Nullable Content<String> unwrap(Content<String> layer) {
+        String text = layer.value.strip();
         if (text.startsWith("<")) {
             // The parser of the JDK prints to standard error and throws unchecked exceptions for some document types.
             return text.contains("<Notification") && !text.contains("<!DOCTYPE")
-                    ? messageOfXmlNotification(text)
+                    ? inner(layer, Wrapper.MNS, messageOfXmlNotification(text))
                     : null;
         }
         JsonNode json = parse(text);
         if (json.isMissingNode()) {
-            return fromBase64(text);
+            return inner(layer, Wrapper.BASE64, fromBase64(text));
         }
-        JsonNode content = json.isString() ? json : contentOfEnvelope(json);
-        return content.isMissingNode() || content.isNull() ? null : text(content);
+        if (json.isString()) {
+            return inner(layer, Wrapper.JSON_STRING, json.stringValue());
+        }
+        if (json.has("TopicArn") || json.has("TopicOwner")) {
+            return inner(layer, json.has("TopicArn") ? Wrapper.SNS : Wrapper.MNS, member(json, "Message"));
+        }
+        if (json.has("specversion")) {
+            return inner(layer, Wrapper.CLOUD_EVENT, dataOfCloudEvent(json));
+        }
+        return json.has("content-type") && json.has("properties")
+                ? inner(layer, Wrapper.CELERY, member(json, "body"))
+                : null;
     }
 
-    private static JsonNode contentOfEnvelope(JsonNode json) {
-        if (json.has("TopicArn") || json.has("TopicOwner")) { // SNS, MNS
-            return json.path("Message");
-        }
-        if (json.has("specversion")) { // CloudEvents
-            return json.path(json.has("data_base64") ? "data_base64" : "data");
-        }
-        if (json.has("content-type") && json.has("properties")) { // Celery
-            return json.path("body");
-        }
-        return MissingNode.getInstance();
+    private static @Nullable Content<String> inner(Content<String> layer, Wrapper wrapper, @Nullable String text) {
+        return text == null ? null : layer.inside(wrapper, text);
+    }
+
+    private static @Nullable String member(JsonNode envelope, String name) {
+        return envelope.hasNonNull(name) ? text(envelope.path(name)) : null;
+    }
+
+    /** A CloudEvent embeds JSON data directly, so JSON in a string keeps its quotes: it was serialized twice. */
+    private static @Nullable String dataOfCloudEvent(JsonNode event) {
+        JsonNode data = event.path("data");
+        boolean isSerializedTwice = data.isString()
+                && (!event.has("datacontenttype")
+                        || text(event.path("datacontenttype")).contains("json"))
+                && parse(data.stringValue().strip()).isContainer();
+        return isSerializedTwice ? data.toString() : member(event, event.has("data_base64") ? "data_base64" : "data");
     }
 
     private static @Nullable String messageOfXmlNotification(String xml) {

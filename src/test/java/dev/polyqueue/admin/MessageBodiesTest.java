@@ -49,18 +49,6 @@ class MessageBodiesTest {
     }
 
     @Test
-    void onlyStringsAreComparedAsText() {
-        byte[] body = bytes("{\"total\":1e1,\"version\":\"1.10\",\"paid\":true,\"item\":{\"a\":1,\"b\":[2.0]}}");
-
-        assertThat(MessageBodies.hasField(body, "total", "10.00")).isTrue();
-        assertThat(MessageBodies.hasField(body, "paid", "true")).isTrue();
-        assertThat(MessageBodies.hasField(body, "item", "{\"b\": [2], \"a\": 1}"))
-                .isTrue();
-        assertThat(MessageBodies.hasField(body, "version", "1.1")).isFalse();
-        assertThat(Stream.of("11", "ten", "", "[10]")).noneMatch(value -> MessageBodies.hasField(body, "total", value));
-    }
-
-    @Test
     void aPathContinuesIntoJsonInAString() {
         assertThat(MessageBodies.fields(bytes("{\"order\":" + quoted(ORDER) + "}"), "order.id"))
                 .containsExactly("42");

@@ -134,7 +134,8 @@ class JUnitClientIT {
 
         for (Events one : List.of(
                 sent("orders").field("id", 42).field("to.emails.0", "a+b@c.example"),
-                sent("orders").body(body),
+                sent("orders").field("to", Map.of("emails", List.of("a+b@c.example"))),
+                sent("orders").body(body).raw(),
                 sent("orders").bodyContains("\u00e9\\\" &"),
                 sent("orders").attribute("color", "red"),
                 sent("orders").messageId(id))) {
@@ -179,13 +180,14 @@ class JUnitClientIT {
         send("2");
 
         polyqueue.expect(sent("orders").exactly(2));
-        polyqueue.expectNone(sent("orders-dead"));
-        polyqueue.expectNone(request("DeleteMessage"));
+        polyqueue.expectNone(sent("orders-dead").allowPending());
+        polyqueue.expectNone(request("DeleteMessage").allowPending());
+        assertFails(() -> polyqueue.expect(sent("orders-dead").exactly(0).settle(MOMENT), MOMENT), "nobody has asked");
         assertFails(() -> polyqueue.expect(sent("orders").exactly(1)), "exactly 1");
         assertFails(() -> polyqueue.expect(sent("orders").atLeast(3), MOMENT), "at least 3");
         assertFails(() -> polyqueue.expect(deleted("orders"), MOMENT), "/console/");
         assertFails(() -> polyqueue.expectNone(sent("orders").settle(MOMENT)), "sent");
-        assertFails(() -> polyqueue.expectNone(sent("order")), "Did you mean orders?");
+        assertFails(() -> polyqueue.expectNone(sent("order").allowPending()), "Did you mean orders?");
         assertFails(() -> polyqueue.expect(request("DeleteMessage"), MOMENT), "SendMessage");
         assertFails(() -> polyqueue.expectNone(request("SendMessage")), "SendMessage");
         assertFails(() -> polyqueue.awaitIdle("orders", MOMENT), "2 visible");

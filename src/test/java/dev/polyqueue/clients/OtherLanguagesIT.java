@@ -38,6 +38,14 @@ class OtherLanguagesIT {
     private static final List<Consumer<Polyqueue>> IN_JAVA = List.of(
             p -> p.expect(sent("alike").field("order.id", 42).attribute("color", "red"), Duration.ZERO),
             p -> p.expect(sent("alike").bodyContains("a&b ü").exactly(2), Duration.ZERO),
+            p -> p.expect(
+                    sent("alike")
+                            .field("id", "42")
+                            .field("paid", false)
+                            .attribute("n", 1)
+                            .raw(),
+                    Duration.ZERO),
+            p -> p.expect(sent("alike").allowPending(), Duration.ZERO),
             p -> p.expect(sent("alkie"), Duration.ZERO),
             p -> p.expect(published("news"), Duration.ZERO),
             p -> p.expect(request("DeleteMessage").queue("alike").failed(), Duration.ZERO),
@@ -56,6 +64,8 @@ class OtherLanguagesIT {
                 for mistake in (
                     lambda: p.expect("alike", "sent", fields={"order.id": 42}, attributes={"color": "red"}, wait=0),
                     lambda: p.expect("alike", "sent", body_contains="a&b ü", exactly=2, wait=0),
+                    lambda: p.expect("alike", fields={"id": "42", "paid": False}, attributes={"n": 1}, raw=True, wait=0),
+                    lambda: p.expect("alike", allow_pending=True, wait=0),
                     lambda: p.expect("alkie", "sent", wait=0),
                     lambda: p.expect(topic="news", wait=0),
                     lambda: p.expect_request("DeleteMessage", queue="alike", outcome="failed", wait=0),
@@ -82,6 +92,8 @@ class OtherLanguagesIT {
               for (const mistake of [
                 () => p.expect('alike', 'sent', { fields: { 'order.id': 42 }, attributes: { color: 'red' }, wait }),
                 () => p.expect('alike', 'sent', { bodyContains: 'a&b ü', exactly: 2, wait }),
+                () => p.expect('alike', { fields: { id: '42', paid: false }, attributes: { n: 1 }, raw: true, wait }),
+                () => p.expect('alike', { allowPending: true, wait }),
                 () => p.expect('alkie', 'sent', { wait }),
                 () => p.expect({ topic: 'news' }, { wait }),
                 () => p.expectRequest('DeleteMessage', { queue: 'alike', outcome: 'failed', wait }),

@@ -64,13 +64,22 @@ public final class FailureTexts {
 
     /** Suggests the closest known name, ignoring case; empty if all differ by more than {@code maxTypos} edits. */
     static Optional<String> didYouMean(String name, Collection<String> known, int maxTypos) {
+        return closest(name, known, maxTypos).map(closest -> "Did you mean " + closest + "?");
+    }
+
+    /** Finds the known name that is most likely a different spelling of the given one. */
+    public static Optional<String> closest(String name, Collection<String> known) {
+        return closest(name, known, Math.min(MAX_TYPOS, name.length() / 2));
+    }
+
+    private static Optional<String> closest(String name, Collection<String> known, int maxTypos) {
         String written = name.toLowerCase(Locale.ROOT);
         LevenshteinDistance typos = new LevenshteinDistance(maxTypos); // with a limit, very long names cost nothing
         return known.stream()
                 .map(each -> Map.entry(each, typos.apply(each.toLowerCase(Locale.ROOT), written)))
                 .filter(candidate -> candidate.getValue() >= 0)
                 .min(Map.Entry.comparingByValue())
-                .map(closest -> "Did you mean " + closest.getKey() + "?");
+                .map(Map.Entry::getKey);
     }
 
     /** Explains that events or requests which a check needs were dropped from memory. */

@@ -45,7 +45,8 @@ class ChecksIT {
         assertThat(values(account.get(sent + "42&atLeast=1"), "account"))
                 .containsExactly(account.number, account.number);
         assertThat(values(account.get(sent + "42&exactly=2"), "queue")).hasSize(2);
-        assertThat(values(account.get(sent + "40&exactly=0"), "queue")).isEmpty();
+        assertThat(values(account.get(sent + "40&exactly=0&allowPending=true"), "queue"))
+                .isEmpty();
         assertThat(failure(account.get(sent + "42&exactly=1"), 409, "UnexpectedEvent"))
                 .startsWith("Expected exactly 1 sent event in invoices with body.order=42, but found 2:\n");
         assertThat(failure(account.get(sent + "41&exactly=0"), 409, "UnexpectedEvent"))
@@ -144,7 +145,7 @@ class ChecksIT {
     void nothingCanBeProvedInAnAccountThatTheApplicationDoesNotUse() {
         String name = "orders-" + account.number;
         try (CreatedAccount test = CreatedAccount.with("sqs: {queues: [{name: %s}]}".formatted(name))) {
-            String none = "events?queue=" + name + "&type=deleted&exactly=0";
+            String none = "events?queue=" + name + "&type=deleted&exactly=0&allowPending=true";
             for (String path : List.of(none, "queues/" + name + "/idle")) {
                 assertThat(failure(test.tools.get(path), 409, "WrongAccount"))
                         .contains("No client has ever used account " + test.tools.number);
@@ -179,7 +180,8 @@ class ChecksIT {
 
             assertThatExceptionOfType(SqsException.class).isThrownBy(() -> test.tools.receive(test.url("orders")));
 
-            assertThat(failure(test.tools.get("events?queue=orders&type=deleted&exactly=0"), 409, "WrongAccount"))
+            assertThat(failure(
+                            test.tools.get("events?queue=orders&type=deleted&exactly=0&settle=0"), 409, "WrongAccount"))
                     .contains("Every receive in account " + test.tools.number + " was refused")
                     .contains("Its SQS queues are in eu-west-1");
         }
@@ -297,7 +299,8 @@ class ChecksIT {
         String invoices = account.createQueue("invoices");
         account.send(orders, "stuck");
         account.receive(orders);
-        assertThat(values(account.get("events?queue=invoices&exactly=0&wait=10m&settle=100ms"), "type"))
+        assertThat(values(
+                        account.get("events?queue=invoices&exactly=0&wait=10m&settle=100ms&allowPending=true"), "type"))
                 .as("a message that stays in flight costs only settle")
                 .isEmpty();
 

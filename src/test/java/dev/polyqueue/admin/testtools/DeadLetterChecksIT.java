@@ -225,7 +225,7 @@ class DeadLetterChecksIT {
                 .queueId(test.ocid("jobs"))
                 .purgeQueueDetails(details.build())
                 .build());
-        assertThat(values(tools.get("events?queue=jobs&type=purged&exactly=0"), "consumerGroup"))
+        assertThat(values(tools.get("events?queue=jobs&type=purged&exactly=0&allowPending=true"), "consumerGroup"))
                 .as("only the primary consumer group was purged")
                 .isEmpty();
         test.ociAdmin.deleteQueue(

@@ -179,7 +179,8 @@ class RequestsIT {
         assertThat(awaited.join().at("/requests")).hasSize(2);
         assertThat(account.requests("action=SendMessage&queue=orders&exactly=2"))
                 .hasSize(2);
-        assertThat(account.requests("action=DeleteMessage&exactly=0")).isEmpty();
+        assertThat(account.requests("action=DeleteMessage&exactly=0&allowPending=true"))
+                .isEmpty();
         assertThat(account.requests("after=" + awaited.join().at("/cursor").stringValue()))
                 .isEmpty();
         assertThat(failure(account.get("requests?action=SendMessage&exactly=1"), 409))

@@ -1,16 +1,19 @@
 package dev.polyqueue.junit;
 
+import com.grack.nanojson.JsonWriter;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects events for {@link Polyqueue#expect(Events)}, {@link Polyqueue#expectNone(Events)} and
  * {@link Polyqueue#events(Events)}, such as {@code sent("invoices").field("orderId", "42").exactly(1)}. Immutable.
  *
  * <p>A queue is identified by its name or OCID. The dead-letter queue of an OCI queue {@code orders} is
- * {@code orders-dlq}. Body criteria match the raw body, and also look inside Base64 and envelopes such as those of SNS
- * and CloudEvents.
+ * {@code orders-dlq}. Unless {@link #raw} is set, body criteria also look inside Base64 and envelopes such as those of
+ * SNS and CloudEvents. They never look inside a JSON string, so JSON that was serialized twice does not match.
  */
 public final class Events {
 
@@ -161,17 +164,36 @@ public final class Events {
     }
 
     /**
-     * The body is JSON and has this value at the path.
+     * The body is JSON and has this value at the path. Types are compared, so {@code 10} does not match {@code "10"}.
      *
      * @param path a dotted path, such as {@code id} or {@code customer.emails.0}
-     * @param value a string, number or boolean
+     * @param value a string, number, boolean or null, or a map or collection of those. Anything else, such as a UUID,
+     *     stands for the string that its {@code toString()} returns
      */
-    public Events field(String path, Object value) {
-        return with("body." + path, String.valueOf(value));
+    public Events field(String path, @Nullable Object value) {
+        boolean isJson = value == null
+                || value instanceof Number
+                || value instanceof Boolean
+                || value instanceof Map
+                || value instanceof Collection;
+        return with("body." + path, JsonWriter.string(isJson ? value : String.valueOf(value)));
     }
 
-    /** The message has this attribute. */
+    /**
+     * Compares {@link #body}, {@link #bodyContains} and {@link #field} only with the body as it was sent. Use it if the
+     * consumer neither decodes Base64 nor unwraps an envelope.
+     */
+    public Events raw() {
+        return with("raw", true);
+    }
+
+    /** The message has an attribute with this text, of any type. */
     public Events attribute(String name, String value) {
+        return with("attribute." + name, JsonWriter.string(Objects.requireNonNull(value, name)));
+    }
+
+    /** The message has an attribute of the type Number with this value. */
+    public Events attribute(String name, Number value) {
         return with("attribute." + name, value);
     }
 
@@ -191,6 +213,14 @@ public final class Events {
     /** How long {@link #exactly} waits for the application to become idle. The default is 3 seconds. */
     public Events settle(Duration timeout) {
         return with("settle", timeout);
+    }
+
+    /**
+     * For {@code expectNone}: the application need not have finished its messages, as in a test of a producer. See
+     * {@link Polyqueue#expectNone(Events)}.
+     */
+    public Events allowPending() {
+        return with("allowPending", true);
     }
 
     private Events with(String name, Object value) {

@@ -202,13 +202,17 @@ public final class Polyqueue {
         return findRequests(check(requests.parameters(), timeout));
     }
 
-    /** Waits for the application to become idle, then checks that no event matches; see {@link Events#exactly}. */
+    /**
+     * Waits for the application to become idle, then checks that no event matches; see {@link Events#exactly}. Unless
+     * {@link Events#allowPending} is set, it also fails if a message was sent and nobody in the account asks for
+     * messages in time, or if a message is still in flight after {@link Events#settle}.
+     */
     public void expectNone(Events events) {
         refuse("expectNone", events.parameters(), "atLeast", "exactly");
         expect(events.exactly(0));
     }
 
-    /** Waits for the application to become idle, then checks that no request matches. */
+    /** Like {@link #expectNone(Events)}, for requests. */
     public void expectNone(Requests requests) {
         refuse("expectNone", requests.parameters(), "atLeast", "exactly");
         expect(requests.exactly(0));

@@ -79,6 +79,14 @@ public final class Requests {
         return with("settle", timeout);
     }
 
+    /**
+     * For {@code expectNone}: the application need not have finished its messages, as in a test of a producer. See
+     * {@link Polyqueue#expectNone(Events)}.
+     */
+    public Requests allowPending() {
+        return with("allowPending", true);
+    }
+
     private Requests with(String name, Object value) {
         return new Requests(TestTools.with(parameters, name, Objects.requireNonNull(value, name)));
     }

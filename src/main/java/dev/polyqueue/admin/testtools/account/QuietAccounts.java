@@ -69,18 +69,36 @@ public final class QuietAccounts {
         return repeat(() -> count(accounts, messages::countInFlight), inFlight -> inFlight == 0 || isOver(deadline));
     }
 
+    /** Counts the messages that have been received, and are neither deleted nor visible again. May block. */
+    public CompletableFuture<Long> countInFlight(Set<String> accounts) {
+        return sum(accounts, messages::countInFlight);
+    }
+
+    /** How a wait for quiet accounts has ended. */
+    public enum Outcome {
+        QUIET,
+        /** Work is left, but no message has been received for a while, for example because a handler has failed. */
+        STALLED,
+        /** Messages were still being received when the time was up. */
+        BUSY
+    }
+
     /**
      * Waits until the accounts have been quiet for 200 ms: nothing is in flight, and no polled consumer group has a
-     * visible message or a pending duplicate. Completes with false if it gives up. Cancelling the future ends the wait.
+     * visible message or a pending duplicate. Cancelling the future ends the wait.
      *
-     * @param maxIdle gives up when no message has been received for this long, for example after a handler has failed
+     * @param maxIdle gives up when no message has been received for this long
      * @param atMost gives up after this time even if messages are still being received
      */
-    public CompletableFuture<Boolean> awaitQuiet(Set<String> accounts, Duration maxIdle, Duration atMost) {
-        long deadline = System.nanoTime() + atMost.toNanos();
+    public CompletableFuture<Outcome> awaitQuiet(Set<String> accounts, Duration maxIdle, Duration atMost) {
         QuietPeriod period = new QuietPeriod(accounts);
+        long deadline = System.nanoTime() + atMost.toNanos();
         return repeat(
-                period::isLongEnough, quiet -> quiet || isOver(period.busyAt + maxIdle.toNanos()) || isOver(deadline));
+                () -> period.isLongEnough()
+                        .thenApply(isQuiet -> isQuiet
+                                ? Outcome.QUIET
+                                : isOver(period.busyAt + maxIdle.toNanos()) ? Outcome.STALLED : Outcome.BUSY),
+                outcome -> outcome != Outcome.BUSY || isOver(deadline));
     }
 
     /** Tracks how long consecutive checks have found no work. */
@@ -136,8 +154,13 @@ public final class QuietAccounts {
     /** Sums the pushes and delayed requests in progress and the given count for each consumer group. */
     private CompletableFuture<Long> count(
             Set<String> accounts, BiFunction<Queue, ConsumerGroup, CompletableFuture<Long>> count) {
-        CompletableFuture<Long> total = CompletableFuture.completedFuture(
-                accounts.stream().mapToLong(pushes::inProgress).sum() + faults.countDelayedRequests(accounts));
+        long inProgress = accounts.stream().mapToLong(pushes::inProgress).sum() + faults.countDelayedRequests(accounts);
+        return sum(accounts, count).thenApply(sum -> sum + inProgress);
+    }
+
+    private CompletableFuture<Long> sum(
+            Set<String> accounts, BiFunction<Queue, ConsumerGroup, CompletableFuture<Long>> count) {
+        CompletableFuture<Long> total = CompletableFuture.completedFuture(0L);
         for (String account : accounts) {
             for (Queue queue : queues.ofAccount(account)) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {

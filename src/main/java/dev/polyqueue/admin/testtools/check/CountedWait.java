@@ -1,59 +1,189 @@
 package dev.polyqueue.admin.testtools.check;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.account.QuietAccounts;
+import dev.polyqueue.admin.testtools.account.QuietAccounts.Outcome;
+import dev.polyqueue.admin.testtools.history.EventType;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.engine.time.Clocks;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Waits until the events or requests of a check are ready to be counted. */
+/** Waits until the events or requests of a check are ready to be counted. All waits are in real time. */
 @Component
 @ConditionalOnTestTools
 final class CountedWait {
 
     private final Waits waits;
     private final QuietAccounts quiet;
+    private final History history;
+    private final RequestJournal journal;
+    private final MessageTexts texts;
+    private final Clocks clocks;
     private final Executor executor;
 
-    CountedWait(Waits waits, QuietAccounts quiet, Executor testToolsExecutor) {
+    CountedWait(
+            Waits waits,
+            QuietAccounts quiet,
+            History history,
+            RequestJournal journal,
+            MessageTexts texts,
+            Clocks clocks,
+            Executor testToolsExecutor) {
         this.waits = waits;
         this.quiet = quiet;
+        this.history = history;
+        this.journal = journal;
+        this.texts = texts;
+        this.clocks = clocks;
         this.executor = testToolsExecutor;
     }
 
     /**
      * Completes when the expected count is reached or the wait ends. An exact check that has reached its count then
      * also waits until the accounts are quiet, so that it does not pass merely because the application is slow.
+     *
+     * @return the unfinished work that keeps a check for none from passing, if there is any
      */
-    CompletableFuture<Void> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
+    CompletableFuture<Optional<UnfinishedWork>> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
         return waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
-                .thenCompose(enough -> expected.isExact() && count.getAsInt() == expected.count()
-                        ? settle(
-                                accounts,
-                                expected.settle(),
-                                expected.maxWait(),
-                                () -> count.getAsInt() > expected.count())
-                        : CompletableFuture.<Void>completedFuture(null));
+                .thenCompose(enough -> {
+                    if (!expected.isExact() || count.getAsInt() != expected.count()) {
+                        return completedFuture(Optional.empty());
+                    }
+                    Settling settling = new Settling(accounts, expected, count);
+                    return expected.isNone() && !expected.allowsPending()
+                            ? settling.findUnfinishedWork()
+                            : settling.settle().thenApply(outcome -> Optional.empty());
+                });
     }
 
     /**
      * Completes when the accounts are quiet, or when the check's outcome can no longer change.
      *
      * @param settle how long to wait after the last message was received
-     * @param maxWait the overall limit while messages keep being received, if it is longer than {@code settle}
+     * @param atMost the overall limit while messages keep being received
      */
-    CompletableFuture<Void> settle(Set<String> accounts, Duration settle, Duration maxWait, BooleanSupplier isDecided) {
-        Duration atMost = maxWait.compareTo(settle) > 0 ? maxWait : settle;
-        CompletableFuture<Boolean> quieted = quiet.awaitQuiet(accounts, settle, atMost);
+    CompletableFuture<Outcome> settle(
+            Set<String> accounts, Duration settle, Duration atMost, BooleanSupplier isDecided) {
+        CompletableFuture<Outcome> quieted = quiet.awaitQuiet(accounts, settle, atMost);
         CompletableFuture<Boolean> decided =
                 waits.until(accounts, Durations.MAX_WAIT, () -> quieted.isDone() || isDecided.getAsBoolean());
         return CompletableFuture.anyOf(quieted, decided)
                 .whenComplete((first, failure) -> quieted.cancel(false))
-                .thenRunAsync(() -> {}, executor); // later steps may block, so leave the database threads
+                // Later steps may block, so leave the database threads.
+                .thenApplyAsync(first -> quieted.isCancelled() ? Outcome.QUIET : quieted.join(), executor);
+    }
+
+    /** The waits of an exact check that has reached its count. Each ends early if the count is exceeded. */
+    private final class Settling {
+
+        private final Set<String> accounts;
+        private final ExpectedCount expected;
+        private final IntSupplier count;
+
+        /** The number of the last event before the settling began. */
+        private final long start = history.lastNumber();
+
+        Settling(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
+            this.accounts = accounts;
+            this.expected = expected;
+            this.count = count;
+        }
+
+        private boolean hasFailed() {
+            return count.getAsInt() > expected.count();
+        }
+
+        CompletableFuture<Outcome> settle() {
+            return CountedWait.this.settle(accounts, expected.settle(), expected.patience(), this::hasFailed);
+        }
+
+        CompletableFuture<Optional<UnfinishedWork>> findUnfinishedWork() {
+            // Read before settling: a consumer that starts at the end of it still needs time for its messages.
+            boolean wasPolled = journal.hasReceived(accounts);
+            return settle().thenCompose(
+                            outcome -> wasPolled || !hasSentMessage() ? findStuck(outcome) : awaitConsumer());
+        }
+
+        private boolean hasSentMessage() {
+            return history.sinceReset(accounts).stream().anyMatch(event -> event.type() == EventType.SENT);
+        }
+
+        private CompletableFuture<Optional<UnfinishedWork>> awaitConsumer() {
+            return waits.until(accounts, expected.patience(), () -> journal.hasReceived(accounts) || hasFailed())
+                    .thenCompose(isPolled -> isPolled
+                            ? settle().thenCompose(this::findStuck)
+                            : completedFuture(Optional.of(UnfinishedWork.notPolled(
+                                    accounts, expected.patience(), texts.states(pending(copy -> true))))));
+        }
+
+        private CompletableFuture<Optional<UnfinishedWork>> findStuck(Outcome outcome) {
+            CompletableFuture<Long> stuck =
+                    outcome == Outcome.STALLED ? quiet.countInFlight(accounts) : completedFuture(0L);
+            return stuck.thenComposeAsync(
+                    inFlight -> inFlight > 0
+                            ? completedFuture(stillInFlight(inFlight, pending(this::isInFlight)))
+                            : awaitEnd(pending(copy -> copy.last().type() == EventType.PUSH_FAILED
+                                    || outcome == Outcome.BUSY && isBeingProcessed(copy))),
+                    executor);
+        }
+
+        /**
+         * Gives messages the settling time to be finished. In a busy account some message is always in flight for a
+         * moment, and a failed push may soon be retried.
+         */
+        private CompletableFuture<Optional<UnfinishedWork>> awaitEnd(List<MessageCopy> copies) {
+            return waits.until(
+                            accounts,
+                            expected.settle(),
+                            () -> stillPending(copies).isEmpty() || hasFailed())
+                    .thenApply(hasEnded -> {
+                        List<MessageCopy> left = stillPending(copies);
+                        return left.isEmpty() ? Optional.empty() : stillInFlight(left.size(), left);
+                    });
+        }
+
+        private Optional<UnfinishedWork> stillInFlight(long number, List<MessageCopy> copies) {
+            return Optional.of(UnfinishedWork.inFlight(number, expected.settle(), texts.states(copies)));
+        }
+
+        private List<MessageCopy> pending(Predicate<MessageCopy> test) {
+            return MessageCopy.of(history.sinceReset(accounts)).stream()
+                    .filter(copy -> copy.isPending() && test.test(copy))
+                    .toList();
+        }
+
+        private List<MessageCopy> stillPending(List<MessageCopy> copies) {
+            Set<Object> keys = copies.stream().map(Settling::key).collect(Collectors.toSet());
+            return keys.isEmpty() ? List.of() : pending(copy -> keys.contains(key(copy)));
+        }
+
+        private static Object key(MessageCopy copy) {
+            return List.of(copy.source().identity(), copy.arrival());
+        }
+
+        /** Includes a message that is between two deliveries. */
+        private boolean isBeingProcessed(MessageCopy copy) {
+            return isInFlight(copy) || copy.receives() > 0 && copy.last().number() > start;
+        }
+
+        private boolean isInFlight(MessageCopy copy) {
+            return copy.isInFlight(clocks.now(copy.source().account()));
+        }
     }
 }

@@ -9,6 +9,7 @@ import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -59,9 +60,9 @@ class EventChecks {
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
         return check.findSources()
                 .thenCompose(sources -> countedWait.await(accounts, expected, check::count))
-                .thenCompose(waited -> !expected.isExact() && check.hasEnough()
+                .thenCompose(unfinished -> !expected.isExact() && check.hasEnough()
                         ? CompletableFuture.completedFuture(check.result())
-                        : check.findSources().thenCompose(check::conclude));
+                        : check.findSources().thenCompose(sources -> check.conclude(sources, unfinished)));
     }
 
     private final class Check {
@@ -105,15 +106,15 @@ class EventChecks {
             return new Found(List.copyOf(selected), cursor.position());
         }
 
-        synchronized CompletableFuture<Found> conclude(List<EventSource> sources) {
+        synchronized CompletableFuture<Found> conclude(List<EventSource> sources, Optional<UnfinishedWork> unfinished) {
             count();
             return sources.isEmpty() && !sourceHasEvents
                     ? finder.require(accounts, filter.sources(), expected.count() > 0 ? 408 : 409)
-                            .thenApply(this::verdict)
-                    : CompletableFuture.completedFuture(verdict(sources));
+                            .thenApply(found -> verdict(found, unfinished))
+                    : CompletableFuture.completedFuture(verdict(sources, unfinished));
         }
 
-        private synchronized Found verdict(List<EventSource> sources) {
+        private synchronized Found verdict(List<EventSource> sources, Optional<UnfinishedWork> unfinished) {
             boolean isCheck = expected.isExact() || expected.count() > 0;
             if (isCheck && selected.isEmpty() && filter.selectsOnly(EventType.DEAD_LETTERED)) {
                 checkDeadLetterQueue(sources);
@@ -130,9 +131,21 @@ class EventChecks {
                 throw CheckFailedException.conflict("HistoryIncomplete", text, accounts);
             }
             if (expected.isNone()) {
-                wrongAccount.refuse(accounts, "there is no " + filter.noun() + filter.criteria());
+                String finding = "there is no " + filter.noun() + filter.criteria();
+                wrongAccount.refuse(accounts, finding);
+                refuseNearMiss(finding);
+                unfinished.ifPresent(work -> work.refuse(accounts, finding));
             }
             return result();
+        }
+
+        /** A check for no message with the ID 42 must not pass merely because the message has the ID "42". */
+        private void refuseNearMiss(String finding) {
+            cursor.all().stream().filter(filter::missesOnlyInForm).findFirst().ifPresent(event -> {
+                String text = "Cannot confirm that " + finding + ", because a message differs only in form:"
+                        + texts.nearMiss(event, filter.differences(event));
+                throw CheckFailedException.conflict("NearMiss", text, accounts);
+            });
         }
 
         private void checkDeadLetterQueue(List<EventSource> sources) {

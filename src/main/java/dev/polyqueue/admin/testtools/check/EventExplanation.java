@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.testtools.check;
 
-import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
@@ -64,8 +63,7 @@ final class EventExplanation {
         } else {
             shown = nearMisses(latestFirst);
             text.append(shown.isEmpty() ? "." : ". The closest:");
-            shown.forEach(event -> text.append(
-                    "\n- " + texts.message(event) + " has " + FailureTexts.list(filter.differences(event)) + "."));
+            shown.forEach(event -> text.append(texts.nearMiss(event, filter.differences(event))));
         }
         String states = texts.states(relevantCopies(latestFirst, shown, found.size() < expected.count()));
         if (!states.isEmpty()) {
@@ -83,7 +81,9 @@ final class EventExplanation {
                 .filter(event -> filter.selectsType(event) && filter.selectsSource(event.source()))
                 .map(event -> Map.entry(event, filter.differences(event)))
                 .filter(miss -> !miss.getValue().isEmpty() && seen.add(miss.getValue()))
-                .sorted(Comparator.comparingInt(miss -> miss.getValue().size()))
+                .sorted(Comparator.comparingInt(miss -> filter.missesOnlyInForm(miss.getKey())
+                        ? 0
+                        : miss.getValue().size()))
                 .limit(MAX_NEAR_MISSES)
                 .map(Map.Entry::getKey)
                 .toList();
@@ -94,7 +94,9 @@ final class EventExplanation {
      * first.
      */
     private List<MessageCopy> relevantCopies(List<MessageEvent> events, List<MessageEvent> shown, boolean tooFew) {
-        return Stream.concat(tooFew ? skipped(events) : Stream.empty(), MessageCopy.of(events).stream())
+        return Stream.concat(
+                        tooFew ? skipped(events).map(EventExplanation::copyOf) : Stream.empty(),
+                        MessageCopy.of(events).stream())
                 .filter(copy -> shown.stream()
                         .noneMatch(event -> event.type() == EventType.SENT
                                 && event.number() == copy.last().number()))
@@ -106,16 +108,24 @@ final class EventExplanation {
 
     /**
      * Finds the messages that were skipped by the checked subscriptions, or by subscriptions that feed the checked
-     * queues.
+     * queues. If there are none, it returns all skipped messages, because the checked queue may be further on, behind a
+     * consumer that never got its input.
      */
-    private Stream<MessageCopy> skipped(List<MessageEvent> events) {
-        return events.stream()
+    private Stream<MessageEvent> skipped(List<MessageEvent> events) {
+        List<MessageEvent> all = events.stream()
                 .filter(event -> event.type() == EventType.SKIPPED)
+                .toList();
+        List<MessageEvent> direct = all.stream()
                 .map(event -> filter.sources().isAboutQueues()
                         ? event.narrowedTo(each -> feedsQueue(((InTopic) event.source()).topic(), each))
                         : filter.narrow(event))
                 .filter(event -> !((InTopic) event.source()).subscriptions().isEmpty() && concerns(event.source()))
-                .map(event -> new MessageCopy(event.source(), event.number(), event, 0));
+                .toList();
+        return (direct.isEmpty() ? all : direct).stream();
+    }
+
+    private static MessageCopy copyOf(MessageEvent skipped) {
+        return new MessageCopy(skipped.source(), skipped.number(), skipped, 0);
     }
 
     private boolean feedsQueue(Topic topic, Subscription subscription) {
@@ -138,9 +148,10 @@ final class EventExplanation {
             return 0;
         }
         return switch (copy.last().type()) {
-            case SENT, PUBLISHED -> 2;
-            case PUSHED -> 3;
-            case DELETED -> copy.receives() > 1 ? 1 : 3;
+            case SKIPPED -> 2;
+            case SENT, PUBLISHED -> 3;
+            case PUSHED -> 4;
+            case DELETED -> copy.receives() > 1 ? 1 : 4;
             default -> 1;
         };
     }

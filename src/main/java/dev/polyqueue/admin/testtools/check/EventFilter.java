@@ -1,5 +1,8 @@
 package dev.polyqueue.admin.testtools.check;
 
+import static dev.polyqueue.admin.testtools.check.ContentMatcher.ATTRIBUTE;
+import static dev.polyqueue.admin.testtools.check.ContentMatcher.FIELD;
+
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource;
@@ -7,26 +10,27 @@ import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.admin.testtools.history.TracedMessage;
-import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Selects events by the parameters of a request. An event must meet all criteria. */
 final class EventFilter {
 
-    private static final String FIELD = "body.";
-    private static final String ATTRIBUTE = "attribute.";
+    private static final String RAW = "raw";
 
     /** Matches an empty path, and path syntax from other tools, such as {@code $.items[0]}. */
     private static final Pattern FOREIGN_PATH = Pattern.compile("^\\$?(\\.|$)|\\[[0-9*]+]");
@@ -34,27 +38,19 @@ final class EventFilter {
     /**
      * A condition on the message, from one request parameter.
      *
-     * @param actual returns the event's actual values for a failure message, the most informative first
+     * @param expected the parameter's value, as failure messages show it
+     * @param difference returns how the event's message fails the condition; empty if it meets it
      */
-    private record Criterion(
-            String name, String expected, Predicate<MessageEvent> test, Function<MessageEvent, List<String>> actual) {
-
-        String difference(MessageEvent event) {
-            if (name.equals("body") || name.equals("bodyContains")) {
-                return "another body";
-            }
-            List<String> values = actual.apply(event);
-            return values.isEmpty() ? "no " + name : name + "=" + FailureTexts.excerpt(values.get(0));
-        }
-    }
+    private record Criterion(String name, String expected, Function<MessageEvent, Optional<Difference>> difference) {}
 
     private final SourceNames names;
     private final SourceFilter sources;
+    private final ContentMatcher content;
     private final Set<EventType> types = EnumSet.noneOf(EventType.class);
     private final List<Criterion> criteria = new ArrayList<>();
 
     /** Cached, because a message may have many events and its body is expensive to decode. */
-    private final Map<TracedMessage, List<String>> differences = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<TracedMessage, List<Difference>> differences = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
      * Reads the criteria from a request's parameters.
@@ -65,10 +61,11 @@ final class EventFilter {
     EventFilter(Map<String, String> parameters, Set<String> others, SourceNames names) {
         this.names = names;
         this.sources = SourceFilter.of(parameters);
+        this.content = new ContentMatcher(isRaw(parameters));
         parameters.forEach((name, value) -> {
             if (name.equals("type")) {
                 Stream.of(value.split(",", -1)).map(this::type).forEach(types::add);
-            } else if (!others.contains(name) && !SourceFilter.PARAMETERS.contains(name)) {
+            } else if (!name.equals(RAW) && !others.contains(name) && !SourceFilter.PARAMETERS.contains(name)) {
                 criteria.add(criterion(name, value));
             }
         });
@@ -89,54 +86,70 @@ final class EventFilter {
                                         possible.stream().map(EventType::label).toList())));
     }
 
-    private Criterion criterion(String name, String expected) {
-        Function<MessageEvent, List<String>> actual = values(name);
-        boolean mayBeEmpty = name.equals("body") || name.startsWith(FIELD) || name.startsWith(ATTRIBUTE);
-        if (expected.isEmpty() && !mayBeEmpty) {
-            throw new InvalidRequestException(name + " must not be empty");
+    private static boolean isRaw(Map<String, String> parameters) {
+        String raw = parameters.getOrDefault(RAW, "false");
+        if (!raw.equals("true") && !raw.equals("false")) {
+            throw new InvalidRequestException("raw must be true or false, not " + raw);
         }
-        Predicate<MessageEvent> test;
-        if (name.startsWith(FIELD)) {
-            test = event -> Stream.ofNullable(event.message().body())
-                    .anyMatch(body -> MessageBodies.hasField(body, name.substring(FIELD.length()), expected));
-        } else if (name.equals("bodyContains")) {
-            test = event -> actual.apply(event).stream().anyMatch(value -> value.contains(expected));
-        } else {
-            test = event -> actual.apply(event).contains(expected);
+        if (raw.equals("true") && parameters.keySet().stream().noneMatch(name -> name.startsWith("body"))) {
+            throw new InvalidRequestException("raw has no effect without body, bodyContains or a field of the body");
         }
-        return new Criterion(name, expected, test, actual);
+        return raw.equals("true");
     }
 
-    private Function<MessageEvent, List<String>> values(String name) {
+    private Criterion criterion(String name, String expected) {
         if (name.startsWith(FIELD)) {
-            String path = name.substring(FIELD.length());
-            if (FOREIGN_PATH.matcher(path).find()) {
-                throw new InvalidRequestException(
-                        "Write the path of a field like items.0.price, not like \"" + path + '"');
-            }
-            return event -> inBody(event, body -> MessageBodies.fields(body, path));
+            List<String> path = path(name.substring(FIELD.length()));
+            JsonNode value = MessageBodies.literal(expected);
+            return new Criterion(name, value.toString(), inBody(body -> content.field(body, path, value)));
         }
         if (name.startsWith(ATTRIBUTE) && !name.equals(ATTRIBUTE)) {
-            return event -> Stream.ofNullable(event.message().attributes().find(name.substring(ATTRIBUTE.length())))
-                    .map(Attribute::textOrBase64)
-                    .toList();
+            JsonNode value = MessageBodies.literal(expected);
+            return new Criterion(
+                    name,
+                    value.toString(),
+                    event -> content.attribute(
+                            event.message().attributes(),
+                            Objects.requireNonNullElse(event.message().body(), new byte[0]),
+                            name.substring(ATTRIBUTE.length()),
+                            value));
         }
-        return switch (name) {
-            case "messageId" ->
-                event -> Stream.ofNullable(names.messageId(event)).toList();
-            case "messageGroup" ->
-                event -> Stream.ofNullable(event.message().messageGroup()).toList();
-            case "body", "bodyContains" -> event -> inBody(event, MessageBodies::layers);
+        Function<MessageEvent, Optional<Difference>> difference = switch (name) {
+            case "messageId" -> event -> compareText(name, names.messageId(event), expected);
+            case "messageGroup" -> event -> compareText(name, event.message().messageGroup(), expected);
+            case "body" -> inBody(body -> content.body(body, expected::equals));
+            case "bodyContains" -> inBody(body -> content.body(body, text -> text.contains(expected)));
             default ->
                 throw new InvalidRequestException("There is no parameter " + name + ". Events are selected by queue,"
                         + " consumerGroup, topic, subscription, region, type, messageId, messageGroup, body,"
-                        + " bodyContains, body.<field> and attribute.<name>, and counted by atLeast or exactly");
+                        + " bodyContains, body.<field>, raw and attribute.<name>, and counted by atLeast or exactly");
         };
+        if (expected.isEmpty() && !name.equals("body")) {
+            throw new InvalidRequestException(name + " must not be empty");
+        }
+        return new Criterion(name, expected, difference);
     }
 
-    private static List<String> inBody(MessageEvent event, Function<byte[], List<String>> values) {
-        byte[] body = event.message().body();
-        return body == null ? List.of() : values.apply(body);
+    private static List<String> path(String text) {
+        if (FOREIGN_PATH.matcher(text).find()) {
+            throw new InvalidRequestException("Write the path of a field like items.0.price, not like \"" + text + '"');
+        }
+        return List.of(text.split("\\.", -1));
+    }
+
+    private static Optional<Difference> compareText(String name, @Nullable String actual, String expected) {
+        return expected.equals(actual)
+                ? Optional.empty()
+                : Optional.of(
+                        new Difference(actual == null ? "no " + name : name + "=" + FailureTexts.excerpt(actual)));
+    }
+
+    private static Function<MessageEvent, Optional<Difference>> inBody(
+            Function<byte[], Optional<Difference>> difference) {
+        return event -> {
+            byte[] body = event.message().body();
+            return body == null ? Optional.of(new Difference("an unknown body")) : difference.apply(body);
+        };
     }
 
     SourceFilter sources() {
@@ -165,16 +178,27 @@ final class EventFilter {
     }
 
     boolean selectsMessage(MessageEvent event) {
-        return criteria.isEmpty() || differences(event).isEmpty();
+        return criteria.isEmpty() || compare(event).isEmpty();
+    }
+
+    /** Whether the event would be selected if its message had the same values in the expected types and wrappers. */
+    boolean missesOnlyInForm(MessageEvent event) {
+        return selectsType(event)
+                && selectsSource(event.source())
+                && !selectsMessage(event)
+                && compare(event).stream().allMatch(Difference::isOnlyInForm);
     }
 
     /** Describes how the event's message differs from the criteria, such as "body.id=41" or "no attribute.color". */
     List<String> differences(MessageEvent event) {
+        return compare(event).stream().map(Difference::text).toList();
+    }
+
+    private List<Difference> compare(MessageEvent event) {
         return differences.computeIfAbsent(
                 event.message(),
                 message -> criteria.stream()
-                        .filter(criterion -> !criterion.test.test(event))
-                        .map(criterion -> criterion.difference(event))
+                        .flatMap(criterion -> criterion.difference.apply(event).stream())
                         .distinct()
                         .toList());
     }
@@ -189,6 +213,8 @@ final class EventFilter {
         List<String> expected = criteria.stream()
                 .map(criterion -> criterion.name + "=" + FailureTexts.excerpt(criterion.expected))
                 .toList();
-        return sources + (expected.isEmpty() ? "" : " with " + FailureTexts.list(expected));
+        return sources
+                + (expected.isEmpty() ? "" : " with " + FailureTexts.list(expected))
+                + (content.isRaw() ? " (raw)" : "");
     }
 }

@@ -73,8 +73,9 @@ class EventsController {
      * {@code POLYQUEUE_HISTORY_SIZE}.
      *
      * <p>Events can also be selected by a field of a JSON body, such as {@code body.customer.id=42}, and by a message
-     * attribute, such as {@code attribute.color=red}. Bodies are matched as they are, inside Base64, and inside the
-     * envelopes of SNS, MNS, CloudEvents and Celery.
+     * attribute, such as {@code attribute.color=red}. Such a value is a JSON literal, or else a string, and types are
+     * compared: {@code 42} is a number and {@code "42"} is a string. Unless {@code raw} is set, bodies also match
+     * inside Base64, and inside the envelopes of SNS, MNS, CloudEvents and Celery. They never match inside a JSON string.
      *
      * @param after the cursor of an earlier response. Only later events count, regardless of resets
      * @param atLeast the minimum number of events; 1 if only {@code wait} is given
@@ -82,6 +83,9 @@ class EventsController {
      * @param wait the longest time to wait for that many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
      * @param settle how long {@code exactly} waits for the account to become quiet. The time restarts whenever a
      *     message is received, for at most another {@code wait}
+     * @param allowPending lets {@code exactly=0} pass although the application has not finished its messages, as in a
+     *     test of a producer. Otherwise it fails if a message was sent and nobody in the account has asked for messages
+     *     by the end of {@code wait}, or if a message is still in flight after {@code settle}
      */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @ApiResponse(
@@ -110,9 +114,11 @@ class EventsController {
                     Integer atLeast,
             @RequestParam(required = false) @Min(0) @Nullable Integer exactly,
             @RequestParam(defaultValue = "0s") String wait,
-            @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {
+            @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
+            @RequestParam(defaultValue = "false") boolean allowPending) {
         EventFilter filter = new EventFilter(parameters, ExpectedCount.PARAMETERS, names);
-        return checks.check(accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle))
+        return checks.check(
+                        accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle, allowPending))
                 .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
     }
 

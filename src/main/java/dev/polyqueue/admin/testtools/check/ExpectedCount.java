@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param isExact whether a higher count also fails
  * @param maxWait how long to wait for the count
  * @param settle how long an exact check then waits for the account to become quiet, counted from the last receive
+ * @param allowsPending whether a check for none may pass although the application has not finished its messages
  */
-record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration settle) {
+record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration settle, boolean allowsPending) {
 
     /** The default of the {@code settle} parameter. */
     static final String SETTLE = "3s";
@@ -23,7 +24,8 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     static final String AT_LEAST_ONE = "must be at least 1, or the check cannot fail. For none, use exactly=0";
 
     /** The parameters that all checks have, besides their criteria. */
-    static final Set<String> PARAMETERS = Set.of("account", "after", "atLeast", "exactly", "wait", "settle");
+    static final Set<String> PARAMETERS =
+            Set.of("account", "after", "atLeast", "exactly", "wait", "settle", "allowPending");
 
     /**
      * Reads the parameters of a request. Without a count, a request with a wait expects at least one match, and a
@@ -31,17 +33,26 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
      *
      * @throws InvalidRequestException if the parameters contradict each other
      */
-    static ExpectedCount of(@Nullable Integer atLeast, @Nullable Integer exactly, String wait, String settle) {
+    static ExpectedCount of(
+            @Nullable Integer atLeast, @Nullable Integer exactly, String wait, String settle, boolean allowPending) {
         if (atLeast != null && exactly != null) {
             throw new InvalidRequestException("Give either atLeast or exactly, not both");
         }
+        if (allowPending && (exactly == null || exactly != 0)) {
+            throw new InvalidRequestException("allowPending has an effect only in a check for none, with exactly=0");
+        }
         Duration maxWait = Durations.wait(wait);
         int count = exactly != null ? exactly : atLeast != null ? atLeast : maxWait.isZero() ? 0 : 1;
-        return new ExpectedCount(count, exactly != null, maxWait, Durations.wait("settle", settle));
+        return new ExpectedCount(count, exactly != null, maxWait, Durations.wait("settle", settle), allowPending);
     }
 
     boolean isMetBy(int found) {
         return isExact ? found == count : found >= count;
+    }
+
+    /** The longest time to wait for an application that is starting or still receiving. */
+    Duration patience() {
+        return maxWait.compareTo(settle) > 0 ? maxWait : settle;
     }
 
     /** Whether it expects that nothing has happened. */

@@ -1,6 +1,8 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.admin.MessageBodies.Content;
+import dev.polyqueue.admin.MessageBodies.Wrapper;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventType;
@@ -8,16 +10,16 @@ import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.engine.time.Clocks;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Describes message events and states for failure messages. */
@@ -46,7 +48,34 @@ final class MessageTexts {
                         + (same.size() == 1
                                 ? "."
                                 : " (likewise " + FailureTexts.count(same.size() - 1, "other") + ")."))
-                .collect(Collectors.joining());
+                .collect(Collectors.joining("", "", envelopeHint(alike.values())));
+    }
+
+    /** A consumer that does not expect an envelope finds none of its fields, and often fails far from the cause. */
+    private String envelopeHint(Collection<List<MessageCopy>> groups) {
+        List<String> queues = groups.stream()
+                .map(same -> same.get(0))
+                .filter(copy -> copy.receives() > 0
+                        && isInSnsEnvelope(copy.last().message().body()))
+                .map(copy -> names.name(copy.source()))
+                .distinct()
+                .toList();
+        return queues.isEmpty()
+                ? ""
+                : "\nThe consumer of " + FailureTexts.list(queues) + " got an SNS envelope. It must unwrap the"
+                        + " envelope's Message, or else the subscription needs RawMessageDelivery.";
+    }
+
+    private static boolean isInSnsEnvelope(byte @Nullable [] body) {
+        return body != null && MessageBodies.payload(body).wrappers().indexOf(Wrapper.SNS) == 0;
+    }
+
+    /** Names wrappers from the innermost to the outermost, as in "inside Base64 inside an MNS envelope". */
+    static String inside(List<Wrapper> wrappers) {
+        return wrappers.stream()
+                .map(wrapper -> "inside " + wrapper.label())
+                .reduce((outer, inner) -> inner + " " + outer)
+                .orElse("");
     }
 
     private Object groupingKey(MessageCopy copy) {
@@ -56,6 +85,11 @@ final class MessageTexts {
     /** Names the event's message, as in "Message 7 {"id": "42"}". */
     String message(MessageEvent event) {
         return (event.type() == EventType.CONFIRMATION_FAILED ? "A confirmation" : "Message") + idAndBody(event);
+    }
+
+    /** Describes, on a new line, how the event's message differs from what a check expects. */
+    String nearMiss(MessageEvent event, List<String> differences) {
+        return "\n- " + message(event) + " has " + FailureTexts.list(differences) + ".";
     }
 
     /** Describes an event with its time in UTC, as in "12:00:01.250 sent in orders: 7 {"id": "42"}". */
@@ -75,10 +109,13 @@ final class MessageTexts {
     private String idAndBody(MessageEvent event) {
         String id = names.messageId(event);
         byte[] body = event.message().body();
-        String text = body == null
-                ? null
-                : Objects.requireNonNullElse(MessageBodies.decoded(body), new String(body, StandardCharsets.UTF_8));
-        return (id == null ? "" : " " + id) + (text == null ? "" : " " + quoted(FailureTexts.excerpt(text)));
+        return (id == null ? "" : " " + id) + (body == null ? "" : " " + payload(body));
+    }
+
+    private static String payload(byte[] body) {
+        Content<String> payload = MessageBodies.payload(body);
+        return quoted(FailureTexts.excerpt(payload.value()))
+                + (payload.wrappers().isEmpty() ? "" : " (" + inside(payload.wrappers()) + ")");
     }
 
     /** JSON needs no quotes to stand out from a sentence. */

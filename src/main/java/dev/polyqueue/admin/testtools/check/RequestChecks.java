@@ -12,6 +12,7 @@ import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -68,9 +69,11 @@ class RequestChecks {
         checkFault(accounts, filter);
         return countedWait
                 .await(accounts, expected, new Counter(accounts, after, filter))
-                .thenCompose(waited -> checkSource(accounts, filter, expected))
-                .thenApplyAsync(
-                        known -> verdict(accounts, journal.select(accounts, after), filter, expected), executor);
+                .thenCompose(unfinished -> checkSource(accounts, filter, expected)
+                        .thenApplyAsync(
+                                known -> verdict(
+                                        accounts, journal.select(accounts, after), filter, expected, unfinished),
+                                executor));
     }
 
     /** Counts incrementally, to hold the journal's lock only briefly, because every API request needs it. */
@@ -156,7 +159,12 @@ class RequestChecks {
         }
     }
 
-    private Selection verdict(Set<String> accounts, Selection all, RequestFilter filter, ExpectedCount expected) {
+    private Selection verdict(
+            Set<String> accounts,
+            Selection all,
+            RequestFilter filter,
+            ExpectedCount expected,
+            Optional<UnfinishedWork> unfinished) {
         List<RequestView> selected = selected(all, filter);
         int count = count(selected);
         if (!expected.isMetBy(count)) {
@@ -175,7 +183,9 @@ class RequestChecks {
             throw CheckFailedException.conflict("HistoryIncomplete", text, accounts);
         }
         if (expected.isNone()) {
-            wrongAccount.refuse(accounts, "there is no " + filter.noun() + filter.criteria());
+            String finding = "there is no " + filter.noun() + filter.criteria();
+            wrongAccount.refuse(accounts, finding);
+            unfinished.ifPresent(work -> work.refuse(accounts, finding));
         }
         return new Selection(selected, all.cursor(), all.incomplete());
     }

@@ -59,6 +59,9 @@ class RequestsController {
      * @param wait the longest time to wait for that many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
      * @param settle how long {@code exactly} waits for the account to become quiet. The time restarts whenever a
      *     message is received, for at most another {@code wait}
+     * @param allowPending lets {@code exactly=0} pass although the application has not finished its messages, as in a
+     *     test of a producer. Otherwise it fails if a message was sent and nobody in the account has asked for messages
+     *     by the end of {@code wait}, or if a message is still in flight after {@code settle}
      */
     @GetMapping
     @ApiResponse(
@@ -87,9 +90,11 @@ class RequestsController {
                     Integer atLeast,
             @RequestParam(required = false) @Min(0) @Nullable Integer exactly,
             @RequestParam(defaultValue = "0s") String wait,
-            @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle) {
+            @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
+            @RequestParam(defaultValue = "false") boolean allowPending) {
         RequestFilter filter = new RequestFilter(parameters, ExpectedCount.PARAMETERS, apis);
-        return checks.check(accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle))
+        return checks.check(
+                        accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle, allowPending))
                 .thenApply(found -> new Requests(found.requests(), String.valueOf(found.cursor())));
     }
 }

@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.sns.filter;
 import dev.polyqueue.api.aws.sns.filter.Clause.Key;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,22 +41,53 @@ final class Alternative {
         return root.match(document, deadline) != Match.NONE;
     }
 
-    /**
-     * Explains why a document does not match.
-     *
-     * @param noun the word for a key, such as "attribute"
-     */
-    String explainMismatch(Element document, String noun, FilterDeadline deadline) {
+    /** Explains why a document does not match. */
+    String explainMismatch(Element document, FilterPolicyScope scope, FilterDeadline deadline) {
+        boolean isBody = scope == FilterPolicyScope.MESSAGE_BODY;
         for (Key key : keys) {
             deadline.check();
             Set<String> values = valuesAt(document, key.steps());
             if (key.conditions().match(values, deadline) == Match.NONE) {
-                return "the %s %s is %s, but must match %s"
-                        .formatted(noun, quote(key.path()), describe(values), quote(key.conditions()));
+                return "the %s %s is %s, but must match %s%s"
+                        .formatted(
+                                isBody ? "property" : "attribute",
+                                quote(key.path()),
+                                describe(values),
+                                quote(key.conditions()),
+                                values.isEmpty() ? otherNames(document, key, isBody) : wrongType(values, key));
             }
         }
         return "no single item of an array matches all of "
                 + keys.stream().map(key -> quote(key.path())).collect(Collectors.joining(", "));
+    }
+
+    /** Names what the message has instead of a missing key: all attributes, or the properties of a similar name. */
+    private static String otherNames(Element document, Key key, boolean isBody) {
+        Element parent = document;
+        List<String> steps = key.steps();
+        for (String step : isBody ? steps.subList(0, steps.size() - 1) : List.<String>of()) {
+            parent = parent.member(step);
+        }
+        String wanted = steps.get(steps.size() - 1);
+        String names = parent.names().stream()
+                .filter(name -> !name.equals(wanted) && (!isBody || isSpelledAlike(name, wanted)))
+                .sorted(Comparator.comparing(name -> !isSpelledAlike(name, wanted)))
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "" : "; the message has " + quote(names);
+    }
+
+    private static boolean isSpelledAlike(String one, String other) {
+        return StringUtils.replaceChars(one, "_-", "").equalsIgnoreCase(StringUtils.replaceChars(other, "_-", ""));
+    }
+
+    /** Points out a wrong type, which only the quotes around the value would show. */
+    private static String wrongType(Set<String> values, Key key) {
+        if (key.conditions().needsNumber() && values.stream().allMatch(value -> value.startsWith("\""))) {
+            return "; it was sent as a String, and only a Number can match";
+        }
+        return key.conditions().needsString() && values.stream().allMatch(NumberUtils::isParsable)
+                ? "; it was sent as a Number, and only a String can match"
+                : "";
     }
 
     private static Set<String> valuesAt(Element document, List<String> steps) {

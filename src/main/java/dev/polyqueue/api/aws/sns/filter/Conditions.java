@@ -65,6 +65,16 @@ final class Conditions {
         return Match.NONE;
     }
 
+    /** Whether only a number can match. */
+    boolean needsNumber() {
+        return array.valueStream().allMatch(condition -> condition.isNumber() || condition.has("numeric"));
+    }
+
+    /** Whether the conditions are a list of strings. */
+    boolean needsString() {
+        return array.valueStream().allMatch(JsonNode::isString);
+    }
+
     int size() {
         return array.size();
     }

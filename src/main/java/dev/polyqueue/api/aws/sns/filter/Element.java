@@ -69,6 +69,11 @@ final class Element {
         return items;
     }
 
+    /** The names of the object's members, as they were written. */
+    List<String> names() {
+        return members.stream().map(Member::name).toList();
+    }
+
     /** @param name without dots */
     Element member(String name) {
         if (members.isEmpty()) {

@@ -81,8 +81,7 @@ public final class FilterPolicy {
         boolean body = scope == FilterPolicyScope.MESSAGE_BODY;
         return message.document(scope)
                 .map(document -> alternatives.stream()
-                        .map(alternative ->
-                                alternative.explainMismatch(document, body ? "property" : "attribute", deadline))
+                        .map(alternative -> alternative.explainMismatch(document, scope, deadline))
                         .distinct()
                         .limit(MAX_EXPLAINED_ALTERNATIVES)
                         .collect(Collectors.joining("; ")))

@@ -1,0 +1,24 @@
+"""Announces orders in a topic, which passes those that cost something to the worker's queue."""
+
+import json
+
+import boto3
+
+import worker
+
+sns = boto3.resource("sns")
+
+
+def create_topic():
+    topic = sns.create_topic(Name="orders")
+    attributes = {
+        "RawMessageDelivery": "true",
+        "FilterPolicy": json.dumps({"amount": [{"numeric": [">", 0]}]}),
+    }
+    topic.subscribe(Protocol="sqs", Endpoint=worker.queue("orders").attributes["QueueArn"], Attributes=attributes)
+    return topic
+
+
+def place(topic, order):
+    amount = {"DataType": "Number", "StringValue": str(order["amount"])}
+    topic.publish(Message=json.dumps(order), MessageAttributes={"amount": amount})

@@ -1,0 +1,161 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.admin.MessageBodies.Content;
+import dev.polyqueue.admin.MessageBodies.Wrapper;
+import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.Attributes.Attribute;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.commons.lang3.Strings;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Compares a message's body and attributes with what a check expects. Each method returns the difference, or nothing if
+ * the message matches. It never accepts the content of a JSON string, because the consumer would get a string where it
+ * expects an object.
+ *
+ * @param isRaw whether only the body as it was sent counts, and not the content of Base64 or an envelope
+ */
+record ContentMatcher(boolean isRaw) {
+
+    static final String FIELD = "body.";
+    static final String ATTRIBUTE = "attribute.";
+
+    Optional<Difference> body(byte[] body, Predicate<String> test) {
+        List<Content<String>> matches = MessageBodies.contents(body).stream()
+                .filter(layer -> test.test(layer.value()))
+                .toList();
+        if (matches.isEmpty()) {
+            return Optional.of(new Difference("another body"));
+        }
+        Content<String> outermost = matches.get(0);
+        return accepts(outermost)
+                ? Optional.empty()
+                : Optional.of(new Difference("that text" + onlyInside(outermost), !isRaw));
+    }
+
+    /** Compares JSON values: types matter, but spaces, the order of keys and the notation of numbers do not. */
+    Optional<Difference> field(byte[] body, List<String> path, JsonNode expected) {
+        List<Content<JsonNode>> found = MessageBodies.valuesAt(body, path);
+        if (found.stream().anyMatch(each -> accepts(each) && isEqual(each.value(), expected))) {
+            return Optional.empty();
+        }
+        String name = FIELD + String.join(".", path);
+        if (found.isEmpty()) {
+            return Optional.of(new Difference("no " + name + whyMissing(body, path)));
+        }
+        Optional<Content<JsonNode>> similar = found.stream()
+                .filter(each -> isEqualIgnoringQuotes(each.value(), expected))
+                .findFirst();
+        Content<JsonNode> closest = similar.orElse(found.get(0));
+        String text = name + "=" + FailureTexts.excerpt(closest.value().toString())
+                + (closest.value().getNodeType() == expected.getNodeType()
+                        ? ""
+                        : " (" + type(closest.value()) + ", not " + type(expected) + ")")
+                + (accepts(closest) ? "" : onlyInside(closest));
+        return Optional.of(new Difference(text, similar.isPresent() && (!isRaw || accepts(closest))));
+    }
+
+    /**
+     * A number matches only an attribute of a number type, as in a filter policy. Any other value is compared with the
+     * attribute's text, which is how the SDKs present attributes of all types.
+     */
+    Optional<Difference> attribute(Attributes attributes, byte[] body, String name, JsonNode expected) {
+        Attribute attribute = attributes.find(name);
+        if (attribute == null) {
+            return Optional.of(missingAttribute(attributes, body, name, expected));
+        }
+        String value = attribute.textOrBase64();
+        boolean hasWrongType = expected.isNumber() && !Strings.CI.startsWith(attribute.type(), "Number");
+        boolean hasValue = hasValue(value, expected);
+        String text = ATTRIBUTE + name + "=" + FailureTexts.excerpt(value)
+                + (hasWrongType ? " (of the type " + FailureTexts.excerpt(attribute.type()) + ", not Number)" : "");
+        return hasValue && !hasWrongType ? Optional.empty() : Optional.of(new Difference(text, hasValue));
+    }
+
+    private static boolean hasValue(String attribute, JsonNode expected) {
+        return expected.isString()
+                ? attribute.equals(expected.stringValue())
+                : isEqual(MessageBodies.literal(attribute), expected);
+    }
+
+    private static Difference missingAttribute(Attributes attributes, byte[] body, String name, JsonNode expected) {
+        return MessageBodies.valuesAt(body, List.of("MessageAttributes", name, "Value")).stream()
+                .map(Content::value)
+                .filter(JsonNode::isString)
+                .findFirst()
+                .map(value -> new Difference(
+                        ATTRIBUTE + name + " only inside an SNS envelope (its subscription lacks raw delivery)",
+                        hasValue(value.stringValue(), expected)))
+                .orElseGet(() -> new Difference("no " + ATTRIBUTE + name
+                        + similarName(
+                                ATTRIBUTE,
+                                name,
+                                attributes.user().stream().map(Attribute::name).toList())));
+    }
+
+    private static String whyMissing(byte[] body, List<String> path) {
+        if (MessageBodies.valuesAt(body, List.of()).isEmpty()) {
+            return " (the body is not a JSON object)";
+        }
+        List<String> parent = path.subList(0, path.size() - 1);
+        List<String> siblings = MessageBodies.valuesAt(body, parent).stream()
+                .flatMap(found -> found.value().propertyNames().stream())
+                .toList();
+        String prefix = FIELD + (parent.isEmpty() ? "" : String.join(".", parent) + ".");
+        return similarName(prefix, path.get(parent.size()), siblings);
+    }
+
+    private static String similarName(String prefix, String name, Collection<String> names) {
+        return FailureTexts.closest(name, names)
+                .map(similar -> " (but " + prefix + similar + ")")
+                .orElse("");
+    }
+
+    private boolean accepts(Content<?> content) {
+        return isRaw ? content.wrappers().isEmpty() : !content.wrappers().contains(Wrapper.JSON_STRING);
+    }
+
+    private static String onlyInside(Content<?> content) {
+        return " only " + MessageTexts.inside(content.wrappers())
+                + (content.wrappers().contains(Wrapper.JSON_STRING) ? " (it was serialized twice)" : "");
+    }
+
+    private static boolean isEqual(JsonNode actual, JsonNode expected) {
+        return actual.equals(ContentMatcher::compareScalars, expected);
+    }
+
+    private static boolean isEqualIgnoringQuotes(JsonNode actual, JsonNode expected) {
+        return actual.isString() == expected.isString()
+                ? actual.equals(ContentMatcher::compareIgnoringQuotes, expected)
+                : compareIgnoringQuotes(actual, expected) == 0;
+    }
+
+    /** Two strings stay texts, because "1.10" is not "1.1". */
+    private static int compareIgnoringQuotes(JsonNode one, JsonNode other) {
+        return one.isString() == other.isString()
+                ? compareScalars(one, other)
+                : compareScalars(unquoted(one), unquoted(other));
+    }
+
+    private static JsonNode unquoted(JsonNode value) {
+        return value.isString() ? MessageBodies.literal(value.stringValue()) : value;
+    }
+
+    private static int compareScalars(JsonNode one, JsonNode other) {
+        if (one.isNumber() && other.isNumber()) {
+            return one.decimalValue().compareTo(other.decimalValue());
+        }
+        return one.equals(other) ? 0 : 1;
+    }
+
+    private static String type(JsonNode value) {
+        String type = value.getNodeType().name().toLowerCase(Locale.ROOT);
+        return value.isNull() ? type : (value.isContainer() ? "an " : "a ") + type;
+    }
+}
