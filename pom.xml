@@ -592,6 +592,18 @@
         </dependency>
         <dependency>
           <groupId>io.awspring.cloud</groupId>
+          <artifactId>spring-cloud-aws-sns</artifactId>
+          <version>${spring-cloud-aws.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>software.amazon.awssdk</groupId>
+              <artifactId>sns-message-manager</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.awspring.cloud</groupId>
           <artifactId>spring-cloud-aws-starter-sqs</artifactId>
           <version>${spring-cloud-aws.version}</version>
           <scope>test</scope>

@@ -3136,7 +3136,7 @@ components:
           description: "A readable name for that subscription: in SNS, its queue's name or else its endpoint"
         endpoint:
           type: string
-          description: "The subscription's endpoint, without a password"
+          description: "The subscription's endpoint, without a password, or the phone number that was published to"
         messageId:
           type: string
           description: The ID as the API shows it; absent if unknown

@@ -291,6 +291,46 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Stage'}
 
+  /_aws/sns/sms-messages:
+    parameters:
+      - {name: accountId, in: query, description: By default the caller's account, schema: {type: string}}
+      - {name: region, in: query, description: By default the caller's region, schema: {type: string}}
+      - {name: phoneNumber, in: query, description: By default all phone numbers, schema: {type: string}}
+    get:
+      operationId: peekSmsMessages
+      tags: [LocalStack]
+      summary: Show the text messages that SNS would have sent
+      description: >-
+        Needs the test tools. Shows the latest 4 MiB of messages. On a server with keys, the request must be signed for `sns`
+        with a key of that account that is not limited to certain topics.
+      responses:
+        '200':
+          description: The messages by phone number, oldest first
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [sms_messages, region]
+                properties:
+                  sms_messages: {type: object, additionalProperties: {type: array, items: {type: object}}}
+                  region: {type: string}
+        '400':
+          description: The test tools are off
+        '403':
+          description: The caller or the calling web page is not allowed
+    delete:
+      operationId: deleteSmsMessages
+      tags: [LocalStack]
+      summary: Clear the list of text messages
+      description: Their events remain.
+      responses:
+        '204':
+          description: Cleared
+        '400':
+          description: The test tools are off
+        '403':
+          description: The caller or the calling web page is not allowed
+
   /_aws/sqs/messages:
     get:
       operationId: peekMessages

@@ -13,7 +13,7 @@ info:
     * **Requests** are `POST /` or `GET /`. Parameters can be in the query, as here, or in a form, as SDKs send them.
     * **Lists and maps** are numbered from 1: `Tags.member.1.Key`, `Tags.member.2.Key`.
     * **Credentials**, accounts and regions are those of SQS. Requests are signed for `sns`.
-    * **SMS and mobile push** are not supported. Their actions fail with `InvalidAction`.
+    * **Text messages** are accepted, but never sent. The actions for SMS settings and mobile push fail with `InvalidAction`.
   license:
     name: Apache 2.0
     identifier: Apache-2.0
@@ -513,6 +513,7 @@ paths:
       summary: Publish a message
       description: >-
         Once this has answered, the message is in all subscribed queues. `TargetArn` works in place of `TopicArn`.
+        So does `PhoneNumber`, but no text message is sent.
       parameters:
         - name: Action
           in: query

@@ -117,6 +117,11 @@ paths:
         description: "A subscription of that topic, by its name or its endpoint; in SNS also by its ARN or the name of its queue"
         schema:
           type: string
+      - name: endpoint
+        in: query
+        description: A phone number or the endpoint of a subscription
+        schema:
+          type: string
       - name: type
         in: query
         description: What happened; several separated by commas
@@ -1178,7 +1183,7 @@ components:
           description: "A readable name for that subscription: in SNS, its queue's name or else its endpoint"
         endpoint:
           type: string
-          description: "The subscription's endpoint, without a password"
+          description: "The subscription's endpoint, without a password, or the phone number that was published to"
         messageId:
           type: string
           description: The ID as the API shows it; absent if unknown

@@ -169,7 +169,7 @@ export interface Polyqueue {
 }
 
 /** A queue or a topic. A plain string is a queue name. */
-export type Source = string | { queue: string } | { topic: string };
+export type Source = string | { queue: string } | { topic: string } | { endpoint: string };
 
 export type EventType =
   | 'sent' | 'deduplicated' | 'dropped' | 'received' | 'extended' | 'released'
@@ -224,7 +224,7 @@ export interface QueueEvent {
   consumerGroup?: string;
   topic?: string;
   subscription?: string;
-  /** The queue or the URL of the subscription. */
+  /** The subscription's queue or address, or the phone number that was published to. */
   endpoint?: string;
   messageId?: string;
   messageGroup?: string;

@@ -16,7 +16,7 @@ const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'raw', 'messageId
 const REQUEST = ['queue', 'topic', 'outcome', 'error', 'fault', 'after'];
 const FAULT = ['queue', 'topic', 'error', 'entries', 'delay', 'drop', 'duplicate', 'reorder', 'times', 'probability', 'seed', 'expiresIn'];
 /** The options that narrow a check or a fault. Silently dropping one would match more than was meant. */
-const SELECTING = [...EVENT, ...REQUEST, 'atLeast', 'exactly', 'hits'];
+const SELECTING = [...EVENT, ...REQUEST, 'endpoint', 'atLeast', 'exactly', 'hits'];
 const DURATIONS = ['wait', 'settle', 'delay', 'expiresIn', 'processingTime', 'resetTimeout', 'by'];
 
 class CheckFailed extends Error {
@@ -82,7 +82,7 @@ class Polyqueue {
 
   async expect(source, ...rest) {
     if (source === undefined) throw new TypeError('The queue is undefined');
-    const [type = source?.topic ? 'published' : 'sent', options] = textAndOptions(rest);
+    const [type = source?.endpoint ? 'pushed' : source?.topic ? 'published' : 'sent', options] = textAndOptions(rest);
     const query = eventQuery(source, type, checked(options, [...EVENT, ...COUNT]));
     return (await this.#call('GET', 'events', this.#counted(query))).events;
   }
@@ -271,7 +271,7 @@ function textAndOptions([first, second]) {
 }
 
 function eventQuery(source, type, { fields = {}, attributes = {}, ...others }) {
-  const selected = typeof source === 'object' ? checked(source, ['queue', 'topic']) : { queue: source };
+  const selected = typeof source === 'object' ? checked(source, ['queue', 'topic', 'endpoint']) : { queue: source };
   return { ...selected, type, ...others, ...prefixed('body.', fields), ...prefixed('attribute.', attributes) };
 }
 

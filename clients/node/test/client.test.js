@@ -126,3 +126,15 @@ test('queues have addresses', (t) => {
 test('a server that is not there is named without its password', () => {
   assert.throws(() => createAccount({ url: 'http://name:password@127.0.0.1:1' }), /Polyqueue at http:\/\/127.0.0.1:1 does not respond/);
 });
+
+test('a text message can be awaited', async (t) => {
+  const { account } = setUp(t);
+  await fetch(account.endpoint, {
+    method: 'POST',
+    headers: { Authorization: `AWS4-HMAC-SHA256 Credential=${account.account}/20260101/us-east-1/sns/aws4_request, Signature=x` },
+    body: new URLSearchParams({ Action: 'Publish', PhoneNumber: '+15550100', Message: 'Code 42' }),
+  });
+
+  assert.equal((await account.expect({ endpoint: '+15550100' }))[0].body, 'Code 42');
+  await account.expectNone({ endpoint: '+15550199' });
+});

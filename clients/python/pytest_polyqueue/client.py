@@ -159,7 +159,8 @@ class Polyqueue:
 
         Args:
             queue: the queue's name. Pass ``topic`` instead for a topic.
-            type: see :meth:`events`. By default "sent", or "published" for a topic.
+            type: see :meth:`events`. By default "sent", "published" for a topic, or "pushed" for an
+                ``endpoint``, which is a phone number, email address or URL.
             at_least: the minimum number of events, 1 by default.
             exactly: the exact number, instead of ``at_least``. Counted once the account is idle, to catch extra events.
             wait: how long to wait for them.
@@ -167,7 +168,8 @@ class Polyqueue:
             allow_pending: for ``exactly=0``, see :meth:`expect_none`.
             criteria: as for :meth:`events`.
         """
-        selected = _event_query(queue, type or ("published" if "topic" in criteria else "sent"), **criteria)
+        default = "pushed" if "endpoint" in criteria else "published" if "topic" in criteria else "sent"
+        selected = _event_query(queue, type or default, **criteria)
         return self._list("events", selected | self._count(at_least, exactly, wait, settle, allow_pending))
 
     def expect_none(
@@ -468,12 +470,14 @@ def _event_query(
     consumer_group: str | None = None,
     topic: str | None = None,
     subscription: str | None = None,
+    endpoint: str | None = None,
     after: int | None = None,
 ) -> Json:
     return {
         "queue": queue,
         "topic": topic,
         "subscription": subscription,
+        "endpoint": endpoint,
         "type": type,
         "consumerGroup": consumer_group,
         "messageId": message_id,

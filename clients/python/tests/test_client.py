@@ -119,3 +119,10 @@ def test_a_server_that_is_not_there_is_named_without_its_password():
         Polyqueue("http://name:password@127.0.0.1:1")
     with pytest.raises(ValueError, match="must look like"):
         Polyqueue("http://name:pass/word@127.0.0.1:1")
+
+
+def test_a_text_message_can_be_awaited(account):
+    SQS.client("sns", **account.aws).publish(PhoneNumber="+15550100", Message="Code 42")
+
+    assert account.expect(endpoint="+15550100")[0]["body"] == "Code 42"
+    account.expect_none(endpoint="+15550199")

@@ -44,7 +44,7 @@ sns:
       Attributes.entry.1.key: FifoTopic
       Attributes.entry.1.value: 'true...'
       Attributes.entry.2.key: Policy
-      Attributes.entry.2.value: '{"Statement":[{"Effect":"Allow","Principal":"*","Action":"sns:*","Resource":"*"}]}...'
+      Attributes.entry.2.value: '{"Statement":[{"Effect":"Allow","Principal":"*","Action":"sns:Publish","Resource":"*"}]}...'
       Attributes.entry.3.key: ArchivePolicy
       Attributes.entry.3.value: '{"MessageRetentionPeriod":1}...'
       Attributes.entry.4.key: KmsMasterKeyId

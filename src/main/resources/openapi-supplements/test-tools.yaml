@@ -38,6 +38,7 @@ operations:
         in: query
         description: A subscription of that topic, by its name or its endpoint; in SNS also by its ARN or the name of its queue
         schema: {type: string}
+      endpoint: {in: query, description: A phone number or the endpoint of a subscription, schema: {type: string}}
       type:
         in: query
         description: What happened; several separated by commas

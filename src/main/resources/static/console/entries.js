@@ -50,8 +50,8 @@ export function keyOf({ number, event, request, messageId }) {
  *
  * @param {Schemas['EventView']} event
  */
-export function eventName({ type, receiveCount, attempt }) {
-  const [name, state] = EVENTS[type];
+export function eventName({ type, receiveCount, attempt, reason }) {
+  const [name, state] = type === 'pushed' && reason ? ['Not sent', 'gone'] : EVENTS[type]; // as with SMS and email
   const times = type === 'received' ? receiveCount : attempt;
   return span({ class: `happening ${state}` }, mark(state), name, times > 1 && span({ class: 'times' }, ` ×${count(times)}`));
 }
@@ -63,7 +63,7 @@ export function eventName({ type, receiveCount, attempt }) {
  */
 export function sourceName(source) {
   const part = 'type' in source && (source.subscriptionName ?? (source.consumerGroup === PRIMARY ? undefined : source.consumerGroup));
-  return [source.queue ?? source.topic, part && span({ class: 'note' }, ` › ${part}`)];
+  return [source.queue ?? source.topic ?? ('type' in source ? source.endpoint : undefined), part && span({ class: 'note' }, ` › ${part}`)];
 }
 
 /** OCI Queue's default name for the primary consumer group. */

@@ -340,7 +340,9 @@ class JUnitClientIT {
             sns.subscribe(
                     subscribe -> subscribe.topicArn(topic).protocol("email").endpoint("a@example.com"));
             sns.publish(publish -> publish.topicArn(topic).message("alert"));
+            sns.publish(publish -> publish.phoneNumber("+15550100").message("Code 42"));
         }
+        polyqueue.expect(Events.pushedTo("+15550100").body("Code 42"));
 
         MessageEvent event = polyqueue
                 .expect(Events.skipped("alerts").subscription("a@example.com"))
@@ -370,5 +372,31 @@ class JUnitClientIT {
                 .singleElement()
                 .extracting(MessageEvent::topic, MessageEvent::decodedBody)
                 .containsExactly("news", "{\"id\":42}");
+    }
+
+    @Test
+    void anEmailCanBeAwaitedAndAMisspelledAddressIsAnError() {
+        Polyqueue account = Polyqueue.createAccount(polyqueue.endpoint(), """
+                sns:
+                  topics:
+                    - name: alerts
+                      subscriptions:
+                        - {Protocol: email, Endpoint: ann@example.com}
+                        - {Protocol: email-json, Endpoint: bob@example.com}
+                """);
+        try (SnsClient sns =
+                Sns.client(account.endpoint().toString(), account.accessKeyId(), "secret", account.region())) {
+            String topic = sns.listTopics().topics().get(0).topicArn();
+            sns.publish(publish -> publish.topicArn(topic)
+                    .messageStructure("json")
+                    .message("{\"default\":\"Alert\",\"email\":\"Dear Ann\"}"));
+
+            account.expect(Events.pushedTo("ann@example.com").body("Dear Ann"));
+            account.expect(Events.pushedTo("bob@example.com").body("Alert"));
+            assertThatThrownBy(() -> account.expectNone(Events.pushedTo("anne@example.com")))
+                    .hasMessageContaining("There is no subscription anne@example.com");
+        } finally {
+            account.deleteAccount();
+        }
     }
 }

@@ -42,10 +42,10 @@ final class PushMetrics implements PushObserver, MultiCollector {
 
     private record Series(TopicKey key, Counts counts) {}
 
-    private record Counts(LongAdder published, LongAdder skipped, LongAdder[] pushes) {
+    private record Counts(LongAdder published, LongAdder skipped, LongAdder discarded, LongAdder[] pushes) {
 
         Counts() {
-            this(new LongAdder(), new LongAdder(), MessageEventCounts.zeros(OUTCOMES.length));
+            this(new LongAdder(), new LongAdder(), new LongAdder(), MessageEventCounts.zeros(OUTCOMES.length));
         }
     }
 
@@ -67,7 +67,9 @@ final class PushMetrics implements PushObserver, MultiCollector {
 
     @Override
     public void ended(Push push, Outcome outcome, @Nullable String reason) {
-        countsOf(push.topic()).pushes[outcome.ordinal()].increment();
+        Counts counts = countsOf(push.topic());
+        boolean discarded = outcome == Outcome.DELIVERED && reason != null;
+        (discarded ? counts.discarded : counts.pushes[outcome.ordinal()]).increment();
     }
 
     private Counts countsOf(Topic topic) {
@@ -99,6 +101,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
         all.forEach((topic, counts) -> {
             add(published, topic, counts.published);
             add(skipped, topic, counts.skipped);
+            add(pushes, topic.add("outcome", "discarded"), counts.discarded);
             for (Outcome outcome : OUTCOMES) {
                 add(pushes, topic.add("outcome", QueueCollector.name(outcome)), counts.pushes[outcome.ordinal()]);
             }

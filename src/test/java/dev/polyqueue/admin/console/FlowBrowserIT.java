@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
@@ -226,5 +227,18 @@ class FlowBrowserIT {
                   [...document.querySelectorAll('path.edge')].filter(edge => crosses(edge, label.getBoundingClientRect())).length));
                 """);
         assertThat(crossings).as("the edges behind each label").isEqualTo(List.of("1", "1", "1", "1", "1"));
+    }
+
+    @Test
+    void theTailShowsATextMessageWithItsPhoneNumber() {
+        Sns.on(TestServer.shared(), client.account)
+                .client
+                .publish(request -> request.phoneNumber("+15550100").message("Your code is 4711"));
+
+        pages.open("tail?account=" + client.account);
+        pages.seeTexts(".event .where", "+15550100");
+        pages.seeTexts(".event .what", "Not sent");
+        pages.seeTexts(".event .body", "Your code is 4711");
+        pages.picture("tail-sms");
     }
 }

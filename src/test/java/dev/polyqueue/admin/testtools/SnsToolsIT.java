@@ -8,8 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.api.aws.sqs.conformance.Http;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.TestServer;
+import io.awspring.cloud.sns.sms.SmsMessageAttributes;
+import io.awspring.cloud.sns.sms.SmsType;
+import io.awspring.cloud.sns.sms.SnsSmsTemplate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -321,5 +325,56 @@ class SnsToolsIT {
     private void advance(String by) {
         assertThat(tools.post("clock/advance", "{\"by\":\"" + by + "\"}").status())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void textMessagesAreEventsAndAreShownAsLocalStackShowsThem() {
+        String topic = sns.topic("orders", Map.of());
+        String subscription = sns.subscribe(topic, "sms", "+15550100", Map.of());
+        String id = sns.client
+                .publish(request -> request.phoneNumber("+15550100").message("Code 42"))
+                .messageId();
+        sns.client.publish(request ->
+                request.topicArn(topic).messageStructure("json").message("{\"default\":\"Long\",\"sms\":\"Short\"}"));
+
+        assertThat(values(tools.get("events?endpoint=15550100&type=pushed&atLeast=2&wait=60s"), "body"))
+                .containsExactly("Code 42", "Short");
+        assertThat(failure(
+                        tools.get("events?endpoint=15550100&type=pushed&bodyContains=Long&atLeast=1"), 408, "Timeout"))
+                .contains("Code 42");
+
+        Http http = new Http(sns.server);
+        String path = "/_aws/sns/sms-messages?accountId=" + sns.account + "&region=" + Sns.REGION;
+        JsonNode texts = JsonMapper.shared()
+                .readTree(http.get(path + "&phoneNumber=+15550100").body())
+                .at("/sms_messages/+15550100");
+        assertThat(texts.findValuesAsString("Message")).containsExactly("Code 42", "Short");
+        assertThat(texts.at("/0/MessageId").stringValue()).isEqualTo(id);
+        assertThat(texts.at("/1/SubscriptionArn").stringValue()).isEqualTo(subscription);
+        assertThat(http.send(http.request(path).header("Origin", "https://evil.example"))
+                        .status())
+                .isEqualTo(403);
+        assertThat(http.send(http.request(path).DELETE()).status()).isEqualTo(204);
+        assertThat(http.get(path).body()).isEqualTo("{\"sms_messages\":{},\"region\":\"eu-central-1\"}");
+    }
+
+    @Test
+    void aTextOfSpringCloudAwsCanBeAwaited() {
+        new SnsSmsTemplate(sns.client)
+                .send(
+                        "+15550100",
+                        "Code 42",
+                        SmsMessageAttributes.builder()
+                                .senderID("Shop")
+                                .smsType(SmsType.TRANSACTIONAL)
+                                .maxPrice("0.50")
+                                .originationNumber("+15550111")
+                                .build());
+
+        assertThat(values(
+                        tools.get("events?endpoint=%2B15550100&attribute.AWS.SNS.SMS.SenderID=Shop&atLeast=1"), "body"))
+                .containsExactly("Code 42");
+        failure(tools.get("events?endpoint=15550100&exactly=0"), 409, "UnexpectedEvent");
+        assertThat(tools.get("events?endpoint=15550199&exactly=0").status()).isEqualTo(200);
     }
 }

@@ -19,8 +19,10 @@ import tools.jackson.databind.JsonNode;
 /** The hand-written document describes exactly the operations that are in no other. */
 class ServerDocumentIT {
 
-    /** Operations that SQS's handler mapping finds, and health groups, which Spring maps with a wildcard. */
+    /** Operations that the handler mappings of SQS and SNS find, and health groups, which Spring maps with a wildcard. */
     private static final Set<String> NOT_LISTED = Set.of(
+            "get /_aws/sns/sms-messages",
+            "delete /_aws/sns/sms-messages",
             "get /_aws/sqs/messages",
             "post /_aws/sqs/messages",
             "get /_aws/sqs/messages/{region}/{account}/{queue}",

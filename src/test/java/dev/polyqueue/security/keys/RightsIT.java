@@ -55,6 +55,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sns.SnsClient;
@@ -174,6 +177,10 @@ class RightsIT {
                     .extracting(topic -> topic.topicArn())
                     .containsExactly(own);
             refusedBySns("SNS:Publish on resource: " + secret + " because no identity", () -> publish(team, secret));
+            refusedBySns(
+                    "SNS:Publish on resource: *",
+                    () -> team.publish(
+                            request -> request.phoneNumber("+15550100").message("Hello")));
             refusedBySns("SNS:CreateTopic", () -> topic(team, "other"));
             refusedBySns("SNS:DeleteTopic", () -> team.deleteTopic(request -> request.topicArn(secret)));
             refusedBySns("SNS:Publish", () -> publish(sender, secret));
@@ -787,5 +794,39 @@ class RightsIT {
                                 .build(),
                         BodyHandlers.ofString())
                 .body();
+    }
+
+    @Test
+    void onlyAnUnlimitedKeyOfTheAccountReadsItsTextMessages() {
+        try (SnsClient publisher = sns("PUBLISHER", "eight")) {
+            publisher.publish(request -> request.phoneNumber("+15550100").message("Code 42"));
+        }
+        String path = "/_aws/sns/sms-messages?accountId=111122223333&region=eu-west-1";
+
+        assertThat(new Http(server).get(path).body()).contains("MissingAuthenticationToken");
+        assertThat(signedGet(path, "OWNER", "one")).contains("Code 42");
+        Map.of("GUEST", "four", "TEAM", "two", "PUBLISHER", "eight")
+                .forEach((key, secret) ->
+                        assertThat(signedGet(path, key, secret)).contains("AuthorizationError"));
+    }
+
+    private static String signedGet(String path, String key, String secret) {
+        Http http = new Http(server);
+        HttpRequest.Builder request = http.request(path);
+        AwsV4HttpSigner.create()
+                .sign(sign -> sign.identity(AwsBasicCredentials.create(key, secret))
+                        .request(SdkHttpRequest.builder()
+                                .method(SdkHttpMethod.GET)
+                                .uri(URI.create(server.url() + path))
+                                .build())
+                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "sns")
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, "eu-west-1"))
+                .request()
+                .forEachHeader((name, values) -> {
+                    if (!name.equalsIgnoreCase("Host")) {
+                        request.header(name, values.get(0));
+                    }
+                });
+        return http.send(request).body();
     }
 }

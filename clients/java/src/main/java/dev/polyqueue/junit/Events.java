@@ -113,6 +113,11 @@ public final class Events {
         return inTopic(topic).type("pushed");
     }
 
+    /** A message was pushed to this phone number, email address or URL, directly or by any topic. */
+    public static Events pushedTo(String endpoint) {
+        return anyEvent().with("endpoint", endpoint).type("pushed");
+    }
+
     /** An attempt to push a message failed. */
     public static Events pushFailed(String topic) {
         return inTopic(topic).type("pushFailed");

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param topic the topic's name; null for a queue event
  * @param subscription the subscription's name, which in SNS is the last part of its ARN; null unless the event concerns
  *     a single subscription
- * @param endpoint that subscription's queue or URL
+ * @param endpoint that subscription's queue or address, or the phone number that was published to
  * @param messageId the message ID; null if unknown
  * @param messageGroup the message group; null if the message has none
  * @param body the body as sent; null if the message was sent before the server started

@@ -121,7 +121,7 @@ final class EventFilter {
             case "bodyContains" -> inBody(body -> content.body(body, text -> text.contains(expected)));
             default ->
                 throw new InvalidRequestException("There is no parameter " + name + ". Events are selected by queue,"
-                        + " consumerGroup, topic, subscription, region, type, messageId, messageGroup, body,"
+                        + " consumerGroup, topic, subscription, endpoint, region, type, messageId, messageGroup, body,"
                         + " bodyContains, body.<field>, raw and attribute.<name>, and counted by atLeast or exactly");
         };
         if (expected.isEmpty() && !name.equals("body")) {
@@ -194,7 +194,8 @@ final class EventFilter {
         return compare(event).stream().map(Difference::text).toList();
     }
 
-    private List<Difference> compare(MessageEvent event) {
+    private List<Difference> compare(MessageEvent logged) {
+        MessageEvent event = logged.asDelivered();
         return differences.computeIfAbsent(
                 event.message(),
                 message -> criteria.stream()

@@ -108,7 +108,7 @@ final class MessageTexts {
 
     private String idAndBody(MessageEvent event) {
         String id = names.messageId(event);
-        byte[] body = event.message().body();
+        byte[] body = event.asDelivered().message().body();
         return (id == null ? "" : " " + id) + (body == null ? "" : " " + payload(body));
     }
 

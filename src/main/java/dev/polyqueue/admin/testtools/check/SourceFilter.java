@@ -3,8 +3,10 @@ package dev.polyqueue.admin.testtools.check;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.EventSource.ToPhone;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.api.aws.sns.PhoneNumbers;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +20,8 @@ record SourceFilter(
         @Nullable String subscription,
         @Nullable String region) {
 
-    static final Set<String> PARAMETERS = Set.of("queue", "consumerGroup", "topic", "subscription", "region");
+    static final Set<String> PARAMETERS =
+            Set.of("queue", "consumerGroup", "topic", "subscription", "endpoint", "region");
 
     SourceFilter {
         if ((queue != null || consumerGroup != null) && (topic != null || subscription != null)) {
@@ -28,12 +31,16 @@ record SourceFilter(
         }
     }
 
+    /** The parameter {@code endpoint} is a synonym of {@code subscription} that reads better for a phone number. */
     static SourceFilter of(Map<String, String> parameters) {
+        if (parameters.containsKey("subscription") && parameters.containsKey("endpoint")) {
+            throw new InvalidRequestException("Give either subscription or endpoint");
+        }
         return new SourceFilter(
                 parameters.get("queue"),
                 parameters.get("consumerGroup"),
                 parameters.get("topic"),
-                parameters.get("subscription"),
+                parameters.getOrDefault("subscription", parameters.get("endpoint")),
                 parameters.get("region"));
     }
 
@@ -47,6 +54,11 @@ record SourceFilter(
 
     boolean isAboutTopics() {
         return topic != null || subscription != null;
+    }
+
+    /** Whether it selects a phone number in any topic. SNS can publish to that without a subscription. */
+    boolean isAboutPhone() {
+        return topic == null && subscription != null && PhoneNumbers.isWellFormed(subscription);
     }
 
     boolean selectsAll() {
@@ -68,9 +80,10 @@ record SourceFilter(
         String name = name();
         return !(source instanceof InQueue ? isAboutTopics() : isAboutQueues())
                 && (region == null || region.equals(source.region()))
-                && (name == null || names.isNamed(source, name))
+                && (name == null || !(source instanceof ToPhone) && names.isNamed(source, name))
                 && (consumerGroup == null || names.hasConsumerGroup(source, consumerGroup))
                 && (subscription == null
+                        || source.hasEndpoint(subscription)
                         || source instanceof InTopic in
                                 && in.subscriptions().stream().anyMatch(each -> names.isNamed(in, each, subscription)));
     }
@@ -93,7 +106,7 @@ record SourceFilter(
         return part(" " + preposition + " ", queue)
                 + part(" in topic ", topic)
                 + part(" for consumer group ", consumerGroup)
-                + part(" for subscription ", subscription)
+                + part(isAboutPhone() ? " for " : " for subscription ", subscription)
                 + part(" in region ", region);
     }
 

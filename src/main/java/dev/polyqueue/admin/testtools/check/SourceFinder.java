@@ -86,7 +86,7 @@ final class SourceFinder {
     /** Like {@link #require}, but blocks on the database. */
     List<EventSource> requireNow(Set<String> accounts, SourceFilter filter, int status) {
         List<EventSource> found = findNow(accounts, filter);
-        if (found.isEmpty() && !filter.selectsAll()) {
+        if (found.isEmpty() && !filter.selectsAll() && !filter.isAboutPhone()) {
             throw unknown(accounts, filter, status);
         }
         return found;

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.history;
 
+import dev.polyqueue.api.aws.sns.PhoneNumbers;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
@@ -9,7 +10,7 @@ import dev.polyqueue.engine.topic.Topic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where an event happens: in some consumer groups of a queue, or for some subscriptions of a topic. */
+/** Where an event happens: in some consumer groups of a queue, for some subscriptions of a topic, or for a phone. */
 public sealed interface EventSource {
 
     /** The provider that the queue or topic belongs to. */
@@ -32,6 +33,45 @@ public sealed interface EventSource {
      * between.
      */
     Object identity();
+
+    /** The endpoints of its subscriptions, or its phone number. */
+    default List<String> endpoints() {
+        return List.of();
+    }
+
+    /** Whether the text is one of its {@link #endpoints}. Phone numbers are compared by their digits. */
+    default boolean hasEndpoint(String text) {
+        return endpoints().stream().map(PhoneNumbers::normalize).anyMatch(PhoneNumbers.normalize(text)::equals);
+    }
+
+    /** A phone number that SNS messages are published to directly. */
+    record ToPhone(String account, String region, String phoneNumber) implements EventSource {
+
+        @Override
+        public Provider provider() {
+            return Provider.AWS;
+        }
+
+        @Override
+        public Api api() {
+            return Api.SNS;
+        }
+
+        @Override
+        public List<ToPhone> split() {
+            return List.of(this);
+        }
+
+        @Override
+        public Object identity() {
+            return this;
+        }
+
+        @Override
+        public List<String> endpoints() {
+            return List.of(phoneNumber);
+        }
+    }
 
     /** @param consumerGroups empty if the message reached no consumer group */
     record InQueue(Queue queue, List<ConsumerGroup> consumerGroups) implements EventSource {
@@ -126,6 +166,11 @@ public sealed interface EventSource {
         @Override
         public String region() {
             return topic.key().region();
+        }
+
+        @Override
+        public List<String> endpoints() {
+            return subscriptions.stream().map(each -> each.endpoint().address()).toList();
         }
 
         @Override

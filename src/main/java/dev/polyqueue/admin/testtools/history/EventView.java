@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.EventSource.ToPhone;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.topic.Subscription;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param subscription the subscription's name, if a push or skip concerns exactly one subscription or the request
  *     selects one. In SNS, the last part of its ARN
  * @param subscriptionName a readable name for that subscription: in SNS, its queue's name or else its endpoint
- * @param endpoint the subscription's endpoint, without a password
+ * @param endpoint the subscription's endpoint, without a password, or the phone number that was published to
  * @param messageId the ID as the API shows it; absent if unknown
  * @param body absent if the message was sent before the server started
  * @param decodedBody the content of a body that is Base64 or an envelope
@@ -77,7 +78,7 @@ public record EventView(
         @Nullable String reason) {
 
     public static EventView of(MessageEvent event, SourceNames names) {
-        TracedMessage message = event.message();
+        TracedMessage message = event.asDelivered().message();
         EventSource source = event.source();
         boolean inTopic = source instanceof InTopic;
         byte[] body = message.body();
@@ -95,14 +96,16 @@ public record EventView(
                 source.api().name(),
                 source.account(),
                 source.region(),
-                inTopic ? null : names.name(source),
+                source instanceof InQueue ? names.name(source) : null,
                 source instanceof InQueue in ? in.queue().key().name() : null,
                 consumerGroups.size() == 1 ? consumerGroups.get(0) : null,
                 consumerGroups.size() > 1 ? consumerGroups : null,
                 inTopic ? names.name(source) : null,
                 subscription == null ? null : subscription.name(),
                 subscription == null ? null : names.name((InTopic) source, subscription),
-                subscription == null ? null : SourceNames.endpoint(subscription),
+                subscription != null
+                        ? SourceNames.endpoint(subscription)
+                        : source instanceof ToPhone to ? to.phoneNumber() : null,
                 names.messageId(event),
                 message.messageGroup(),
                 body == null ? null : new String(body, StandardCharsets.UTF_8),
@@ -110,7 +113,7 @@ public record EventView(
                 attributes(message),
                 event.visibleAt() == 0 ? null : Instant.ofEpochMilli(event.visibleAt()),
                 inTopic ? null : attempts,
-                inTopic ? null : event.detail(),
+                source instanceof InQueue ? event.detail() : null,
                 source instanceof InQueue in && event.type() == EventType.DEAD_LETTERED
                         ? names.deadLetterQueue(in)
                         : null,

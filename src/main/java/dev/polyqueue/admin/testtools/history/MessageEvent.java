@@ -1,7 +1,15 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.api.aws.sns.delivery.SnsMessage;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
+import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Subscription;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,5 +43,33 @@ public record MessageEvent(
         InTopic some = new InTopic(
                 in.topic(), in.subscriptions().stream().filter(wanted).toList());
         return new MessageEvent(number, type, time, some, message, visibleAt, attempts, detail);
+    }
+
+    /** The SNS protocol of a {@code pushed} event; null for other events. */
+    @Nullable
+    SubscriptionProtocol pushedBy() {
+        if (type != EventType.PUSHED || source.api() != Api.SNS) {
+            return null;
+        }
+        return source instanceof InTopic in
+                ? SubscriptionAttributes.of(in.subscriptions().get(0)).protocol()
+                : SubscriptionProtocol.SMS;
+    }
+
+    /** Replaces the body of a pushed SNS message that has a text for each protocol with the text that was pushed. */
+    public MessageEvent asDelivered() {
+        byte[] body = message.body();
+        SubscriptionProtocol protocol =
+                message.attributes().system().containsKey(SnsMessage.STRUCTURE) ? pushedBy() : null;
+        if (body == null || protocol == null) {
+            return this;
+        }
+        String text = new SnsMessage(new Publication.Draft(body, message.attributes(), null, "")).text(protocol);
+        TracedMessage delivered = new TracedMessage(
+                message.id(),
+                message.messageGroup(),
+                text.getBytes(StandardCharsets.UTF_8),
+                new Attributes(message.attributes().user(), Map.of()));
+        return new MessageEvent(number, type, time, source, delivered, visibleAt, attempts, detail);
     }
 }

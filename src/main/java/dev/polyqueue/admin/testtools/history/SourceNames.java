@@ -4,8 +4,10 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.EventSource.ToPhone;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.api.aws.sns.PhoneNumbers;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
@@ -42,8 +44,11 @@ public final class SourceNames {
         this.senders = senders.stream().collect(Collectors.toMap(PushSender::provider, sender -> sender));
     }
 
-    /** The name of the queue or the topic. */
+    /** The name of the queue or the topic, or the phone number. */
     public String name(EventSource source) {
+        if (source instanceof ToPhone to) {
+            return to.phoneNumber();
+        }
         return source instanceof InQueue in
                 ? apis.queueName(in.queue()) + suffix(in)
                 : ((InTopic) source).topic().key().name();
@@ -151,7 +156,8 @@ public final class SourceNames {
     /** Whether the text is the subscription's name, readable name, endpoint or ARN. */
     public boolean isNamed(InTopic source, Subscription subscription, String text) {
         return text.equals(subscription.name())
-                || text.equals(subscription.endpoint().address())
+                || PhoneNumbers.normalize(text)
+                        .equals(PhoneNumbers.normalize(subscription.endpoint().address()))
                 || text.equals(name(source, subscription))
                 || text.startsWith("arn:") && text.endsWith(":" + subscription.name());
     }
@@ -159,7 +165,7 @@ public final class SourceNames {
     /** Why the event's subscriptions did not get the message; null if they did, or if the reason is unknown. */
     public @Nullable String reason(MessageEvent event) {
         if (!(event.source() instanceof InTopic in)) {
-            return null;
+            return event.source() instanceof ToPhone ? event.detail() : null;
         }
         if (event.type() != EventType.SKIPPED) {
             return event.detail();
@@ -192,6 +198,9 @@ public final class SourceNames {
      * mail)".
      */
     public String label(EventSource source) {
+        if (source instanceof ToPhone to) {
+            return "SMS to " + to.phoneNumber();
+        }
         if (source instanceof InTopic in) {
             return "topic " + name(in)
                     + (in.subscriptions().size() == 1 ? inBrackets("subscription", subscriptions(in)) : "");

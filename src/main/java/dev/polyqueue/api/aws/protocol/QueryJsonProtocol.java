@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ObjectUtils;
+import tools.jackson.databind.node.NullNode;
 
 /**
- * The query protocol with responses in JSON, for clients that accept only that (SQS contract sections 1.6, 1.7). A map
+ * The query protocol with responses in JSON, for clients that accept only that (SQS contract sections 1.6, 1.7). In SQS, a map
  * is a list of entries with a name and a value.
  */
 public final class QueryJsonProtocol implements Protocol {
@@ -19,13 +20,24 @@ public final class QueryJsonProtocol implements Protocol {
     private record ErrorDetails(String code, String message, String type) {}
 
     private final boolean namedAsElements;
+    private final QueryStyle style;
 
     /**
      * @param namedAsElements whether members have the names of the XML elements, as in emulators that convert their XML
      *     to JSON: {@code Message} instead of {@code messages}
      */
     public QueryJsonProtocol(boolean namedAsElements) {
+        this(namedAsElements, QueryStyle.FLATTENED);
+    }
+
+    private QueryJsonProtocol(boolean namedAsElements, QueryStyle style) {
         this.namedAsElements = namedAsElements;
+        this.style = style;
+    }
+
+    /** The form of SNS (SNS contract section 1.3): a map is an object, and an absent member is null. */
+    public static QueryJsonProtocol wrapped() {
+        return new QueryJsonProtocol(false, QueryStyle.WRAPPED);
     }
 
     @Override
@@ -58,7 +70,9 @@ public final class QueryJsonProtocol implements Protocol {
         Map<String, Object> members = new LinkedHashMap<>();
         for (Member member : Structure.of(value.getClass()).members()) {
             Object content = member.valueIn(value);
-            if (content != null && (member.required() || !ObjectUtils.isEmpty(content))) {
+            if (style == QueryStyle.WRAPPED) {
+                members.put(member.name(), content == null ? NullNode.getInstance() : converted(member, content));
+            } else if (content != null && (member.required() || !ObjectUtils.isEmpty(content))) {
                 members.put(namedAsElements ? member.queryName() : member.queryJsonName(), converted(member, content));
             }
         }
@@ -70,8 +84,12 @@ public final class QueryJsonProtocol implements Protocol {
             case SINGLE -> converted(content);
             case LIST -> ((List<?>) content).stream().map(this::converted).toList();
             case MAP ->
-                ((Map<?, ?>) content)
-                        .entrySet().stream().map(entry -> entry(member, entry)).toList();
+                style == QueryStyle.WRAPPED
+                        ? content
+                        : ((Map<?, ?>) content)
+                                .entrySet().stream()
+                                        .map(entry -> entry(member, entry))
+                                        .toList();
         };
     }
 

@@ -127,4 +127,14 @@ public class SnsAccessControl {
                 resource,
                 "because no " + policyKind + "-based policy allows the SNS:" + name + " action");
     }
+
+    /**
+     * Checks an action on an account's text messages. They belong to no topic, so a key that is limited to certain
+     * topics is refused, as is a key of another account.
+     */
+    public void checkTextMessages(AwsCaller caller, String account) {
+        if (caller.signer() != null && (caller.rights().restrictsQueues() || !account.equals(caller.account()))) {
+            throw notAllowed(caller, caller.action(), "*", "identity");
+        }
+    }
 }

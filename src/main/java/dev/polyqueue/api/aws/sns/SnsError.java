@@ -24,7 +24,7 @@ public enum SnsError {
             SnsErrorShape.AUTHORIZATION_ERROR, "User: %s is not authorized to perform: SNS:%s on resource: %s %s"),
     NOT_SUPPORTED(
             AwsErrorShape.UNKNOWN_OPERATION,
-            "Polyqueue does not support %s. It has topics and subscriptions, but neither SMS nor mobile push."),
+            "Polyqueue does not support %s. It has topics and subscriptions, but neither SMS settings nor mobile push."),
     STS_NOT_SUPPORTED(
             AwsErrorShape.UNKNOWN_OPERATION, "Polyqueue does not support %s. Of STS, it has only GetCallerIdentity."),
     THROTTLED(SnsErrorShape.THROTTLED, "Rate exceeded"),
@@ -66,6 +66,10 @@ public enum SnsError {
 
     // publishing (contract section 4)
     NO_PLATFORM_ENDPOINT("TargetArn Reason: No endpoint found for the target arn specified"),
+    PHONE_NUMBER("PhoneNumber Reason: %s is not valid to publish to"),
+    SMS_NOT_KEPT(
+            AwsErrorShape.UNKNOWN_OPERATION,
+            "Text messages are kept only by the test tools. To turn them on, set POLYQUEUE_TEST_TOOLS=true"),
     EMPTY_MESSAGE("Empty message"),
     MESSAGE_TOO_LONG("Message too long"),
     STRUCTURE_NOT_JSON("Message Structure - JSON message body failed to parse"),
@@ -88,6 +92,9 @@ public enum SnsError {
             SnsErrorShape.PARAMETER_VALUE_INVALID, "Invalid message attribute name %s with character '.' was found."),
     ATTRIBUTE_NAME_DOTS(
             SnsErrorShape.PARAMETER_VALUE_INVALID, "Message attribute name can not have successive '.' character."),
+    ATTRIBUTE_NAME_RESERVED(
+            SnsErrorShape.PARAMETER_VALUE_INVALID,
+            "Message attribute names starting with 'AWS.' or 'Amazon.' are reserved for use by Amazon."),
     ATTRIBUTE_TYPE(
             SnsErrorShape.PARAMETER_VALUE_INVALID,
             "The message attribute '%s' has an invalid message attribute type, the set of supported type prefixes is"

@@ -77,7 +77,7 @@ public final class SnsMessage {
     }
 
     /** The message text for subscriptions with the given protocol. */
-    String text(SubscriptionProtocol protocol) {
+    public String text(SubscriptionProtocol protocol) {
         return textsByProtocol.isEmpty() ? body() : Objects.requireNonNull(textsByProtocol.get(variant(protocol)));
     }
 

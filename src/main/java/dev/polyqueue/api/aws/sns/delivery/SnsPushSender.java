@@ -193,7 +193,7 @@ class SnsPushSender implements PushSender {
     private AttemptResult discard(Push push, SubscriptionProtocol protocol) {
         String reason = "Polyqueue sends nothing by the protocol " + protocol.wireName();
         if (loggedAsUndeliverable.add(push.subscription().id())) {
-            log.info(
+            log.warn(
                     "Subscription {} of topic {} gets no messages: {}",
                     push.subscription().name(),
                     push.topic().key().name(),

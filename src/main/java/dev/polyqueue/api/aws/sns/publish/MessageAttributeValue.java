@@ -14,6 +14,9 @@ record MessageAttributeValue(
         @NotNull String dataType, @Nullable String stringValue, byte @Nullable [] binaryValue) {
 
     private static final Pattern FORBIDDEN_IN_NAME = Pattern.compile("[^A-Za-z0-9_.-]");
+    private static final Pattern RESERVED = Pattern.compile("(?i)(AWS|Amazon)\\..*");
+    private static final Pattern DELIVERY_OPTION =
+            Pattern.compile("AWS\\.(SNS\\.SMS\\.(SenderID|SMSType|MaxPrice)|(MM\\.SMS|SNS\\.MOBILE)\\..+)");
     private static final Pattern TYPE = Pattern.compile("(?s)(String|Number|Binary)(\\..+)?");
 
     /** @throws AwsException if the attribute is not valid */
@@ -58,6 +61,9 @@ record MessageAttributeValue(
         }
         if (name.startsWith(".") || name.endsWith(".")) {
             throw SnsError.ATTRIBUTE_NAME_DOT.exception(name.startsWith(".") ? "starting" : "ending");
+        }
+        if (RESERVED.matcher(name).matches() && !DELIVERY_OPTION.matcher(name).matches()) {
+            throw SnsError.ATTRIBUTE_NAME_RESERVED.exception();
         }
         if (name.contains("..")) {
             throw SnsError.ATTRIBUTE_NAME_DOTS.exception();

@@ -43,19 +43,22 @@ final class MessageRules {
                 .sum();
     }
 
-    /** @throws AwsException if the message is not valid for the topic */
-    static SnsMessage check(Topic topic, MessageParameters sent, AwsCaller caller) {
+    /** @throws AwsException if the message is not valid for the topic, which is null for a text message */
+    static SnsMessage check(@Nullable Topic topic, MessageParameters sent, AwsCaller caller) {
         return check(topic, sent, caller.traceHeader(), caller.endpoint());
     }
 
     /** @param origin the server's URL, for the links in pushed messages */
-    static SnsMessage check(Topic topic, MessageParameters sent, @Nullable String traceHeader, String origin) {
+    static SnsMessage check(@Nullable Topic topic, MessageParameters sent, @Nullable String traceHeader, String origin) {
         if (sent.message().isEmpty()) {
             throw SnsError.EMPTY_MESSAGE.exception();
         }
         checkFormat("Subject", sent.subject(), SUBJECT);
         byte[] body = sent.message().getBytes(StandardCharsets.UTF_8);
-        if (body.length + attributesSize(sent) > topic.definition().maximumMessageSize()
+        if (body.length + attributesSize(sent)
+                        > (topic == null
+                                ? TopicAttributes.DEFAULT_MAXIMUM_MESSAGE_SIZE
+                                : topic.definition().maximumMessageSize())
                 || sent.messageAttributes().size() > MAX_ATTRIBUTES) {
             throw SnsError.MESSAGE_TOO_LONG.exception();
         }
@@ -70,7 +73,7 @@ final class MessageRules {
         putIfSet(system, SnsMessage.TRACE_HEADER, traceHeader);
         SnsMessage message =
                 new SnsMessage(new Publication.Draft(body, new Attributes(attributes, system), null, origin));
-        checkIds(topic, sent.messageGroupId(), message.system(SnsMessage.DEDUPLICATION_ID));
+        checkIds(topic != null && topic.isFifo(), sent.messageGroupId(), message.system(SnsMessage.DEDUPLICATION_ID));
         return message;
     }
 
@@ -80,22 +83,23 @@ final class MessageRules {
         }
     }
 
-    private static @Nullable String deduplicationId(Topic topic, MessageParameters sent, byte[] body) {
+    private static @Nullable String deduplicationId(@Nullable Topic topic, MessageParameters sent, byte[] body) {
         return sent.messageDeduplicationId() == null
+                        && topic != null
                         && topic.isFifo()
                         && TopicAttributes.of(topic).contentBasedDeduplication()
                 ? Digests.sha256(body)
                 : sent.messageDeduplicationId();
     }
 
-    private static void checkIds(Topic topic, @Nullable String group, @Nullable String deduplicationId) {
-        if (topic.isFifo() && group == null) {
+    private static void checkIds(boolean fifo, @Nullable String group, @Nullable String deduplicationId) {
+        if (fifo && group == null) {
             throw SnsError.MESSAGE_GROUP_NEEDED.exception();
         }
-        if (topic.isFifo() && deduplicationId == null) {
+        if (fifo && deduplicationId == null) {
             throw SnsError.DEDUPLICATION_ID_NEEDED.exception();
         }
-        if (!topic.isFifo() && deduplicationId != null) {
+        if (!fifo && deduplicationId != null) {
             throw SnsError.DEDUPLICATION_ID_NOT_ALLOWED.exception();
         }
         checkFormat("MessageGroupId", group, ID);

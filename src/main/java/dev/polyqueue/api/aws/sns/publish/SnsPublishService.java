@@ -42,14 +42,20 @@ public class SnsPublishService {
     private final SnsTopicFinder finder;
     private final Publisher publisher;
     private final SnsSettings settings;
+    private final SnsSmsService sms;
 
-    SnsPublishService(SnsTopicFinder finder, Publisher publisher, SnsSettings settings) {
+    SnsPublishService(SnsTopicFinder finder, Publisher publisher, SnsSettings settings, SnsSmsService sms) {
+        this.sms = sms;
         this.finder = finder;
         this.publisher = publisher;
         this.settings = settings;
     }
 
     CompletableFuture<PublishResult> publish(PublishRequest request, AwsCaller caller) {
+        String phoneNumber = request.phoneNumber();
+        if (phoneNumber != null && request.topicArn() == null && request.targetArn() == null) {
+            return CompletableFuture.completedFuture(sms.publish(phoneNumber, request, caller));
+        }
         Topic topic = target(request, caller);
         return publish(topic, List.of(MessageRules.check(topic, request, caller)))
                 .thenApply(results -> results.get(0));
@@ -91,9 +97,7 @@ public class SnsPublishService {
         }
         String target = request.targetArn();
         if (target == null) {
-            throw request.phoneNumber() != null
-                    ? SnsError.NOT_SUPPORTED.exception("Publish with a PhoneNumber")
-                    : SnsError.MISSING_ARN.exception("TopicArn or TargetArn");
+            throw SnsError.MISSING_ARN.exception("TopicArn or TargetArn");
         }
         if (TopicArn.parse(target)
                 .filter(arn -> arn.name().startsWith("endpoint/"))

@@ -294,6 +294,10 @@ class SnsSubscriptionService {
                     finder.checkAccess(caller, topic, subscription);
                     Subscription.Definition definition =
                             rules(topic).change(subscription.endpoint(), subscription.definition(), change);
+                    if (change.containsKey(SubscriptionAttributes.RAW)) { // SNS refuses even false here
+                        SubscriptionRules.checkRawDelivery(
+                                SubscriptionAttributes.of(subscription).protocol());
+                    }
                     if (change.containsKey(SubscriptionAttributes.REDRIVE_POLICY)) {
                         access.checkQueue(caller, topic.key(), definition.deadLetterQueue());
                     }

@@ -17,6 +17,7 @@ import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.JsonAttribute;
+import dev.polyqueue.api.aws.sns.PhoneNumbers;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicy;
@@ -56,7 +57,6 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
     private static final String REPLAY_POLICY = "ReplayPolicy";
     private static final Set<String> JSON_ATTRIBUTES = Set.of(FILTER_POLICY, REDRIVE_POLICY);
     private static final int MAX_CHARS = 4_096;
-    private static final Pattern PHONE_NUMBER = Pattern.compile("\\+?[0-9]++(?:[-./][0-9]++)*+");
     private static final Pattern MAIL_ADDRESS = Pattern.compile("[^\\p{Cntrl} @]+@[^\\p{Cntrl} @]+");
 
     /**
@@ -182,7 +182,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
                 yield external(address, HttpAddress.of(address).isPresent());
             }
             case SMS -> {
-                if (!PHONE_NUMBER.matcher(address).matches()) {
+                if (!PhoneNumbers.isWellFormed(address)) {
                     throw SnsError.SMS_ENDPOINT.exception(address);
                 }
                 yield Endpoint.external(address);
@@ -247,12 +247,18 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
         return policy.isObject() && policy.isEmpty();
     }
 
+    static void checkRawDelivery(SubscriptionProtocol protocol) {
+        if (!protocol.delivers() && protocol != SubscriptionProtocol.FIREHOSE) {
+            throw SnsError.invalidAttribute(
+                    "Delivery protocol [" + protocol.wireName() + "] does not support raw message delivery.");
+        }
+    }
+
     private static void checkProtocol(SubscriptionAttributes attributes) {
         SubscriptionProtocol protocol = attributes.protocol();
         boolean firehose = protocol == SubscriptionProtocol.FIREHOSE;
-        if (attributes.raw() && !protocol.delivers() && !firehose) {
-            throw SnsError.invalidAttribute(
-                    "Delivery protocol [" + protocol.wireName() + "] does not support raw message delivery.");
+        if (attributes.raw()) {
+            checkRawDelivery(protocol);
         }
         if (firehose && !attributes.stored().containsKey(ROLE_ARN)) {
             throw invalid(ROLE_ARN, "is required for the protocol firehose");

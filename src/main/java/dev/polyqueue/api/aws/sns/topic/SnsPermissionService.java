@@ -10,31 +10,11 @@ import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import org.springframework.stereotype.Service;
 
 /** Edits the statements of the policies of topics: contract section 2.4. */
 @Service
 class SnsPermissionService {
-
-    /** The actions that AddPermission can grant, in lower case. */
-    private static final Set<String> GRANTABLE = Set.of(
-            "*",
-            "addpermission",
-            "deletetopic",
-            "getdataprotectionpolicy",
-            "gettopicattributes",
-            "listsubscriptionsbytopic",
-            "listtagsforresource",
-            "publish",
-            "putdataprotectionpolicy",
-            "receive",
-            "removepermission",
-            "settopicattributes",
-            "subscribe",
-            "tagresource",
-            "untagresource");
 
     private final SnsTopicFinder finder;
     private final SnsTopicService topics;
@@ -52,8 +32,7 @@ class SnsPermissionService {
         if (request.label().isEmpty()) {
             throw SnsError.invalidParameter("Label");
         }
-        if (actions.isEmpty()
-                || !actions.stream().allMatch(action -> GRANTABLE.contains(action.toLowerCase(Locale.ROOT)))) {
+        if (actions.isEmpty() || !actions.stream().allMatch(TopicPolicyRules::isTopicAction)) {
             throw SnsError.ACTION_OUT_OF_SCOPE.exception();
         }
         if (accounts.isEmpty() || !accounts.stream().allMatch(AwsSettings::isAccount)) {

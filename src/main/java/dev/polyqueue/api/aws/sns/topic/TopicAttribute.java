@@ -150,7 +150,7 @@ final class TopicAttribute {
     }
 
     static String policy(String value) {
-        object(TopicAttributes.POLICY, value);
+        TopicPolicyRules.check(object(TopicAttributes.POLICY, value));
         if (!new PolicyDocument(value).hasStatements()) {
             throw invalid(TopicAttributes.POLICY, "must have statements");
         }

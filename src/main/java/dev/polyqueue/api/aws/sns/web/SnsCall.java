@@ -9,11 +9,13 @@ import dev.polyqueue.api.aws.action.SqsPermissions;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.Protocol;
+import dev.polyqueue.api.aws.protocol.QueryJsonProtocol;
 import dev.polyqueue.api.aws.protocol.QueryProtocol;
 import dev.polyqueue.api.aws.protocol.QueryStyle;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.TopicArn;
+import dev.polyqueue.api.aws.sns.publish.SmsOutbox;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.api.aws.web.ServiceSignals;
 import dev.polyqueue.engine.queue.Api;
@@ -22,11 +24,14 @@ import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.platform.push.SigningCertificate;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A request to SNS or STS, which speak only the query protocol, or for the certificate of SNS (contract section 1.1).
@@ -35,6 +40,7 @@ final class SnsCall extends AwsCall {
 
     private static final Protocol SNS_XML =
             new QueryProtocol("http://sns.amazonaws.com/doc/2010-03-31/", QueryStyle.WRAPPED);
+    private static final Protocol SNS_JSON = QueryJsonProtocol.wrapped();
     private static final Protocol STS_XML =
             new QueryProtocol("https://sts.amazonaws.com/doc/2011-06-15/", QueryStyle.WRAPPED);
 
@@ -53,12 +59,29 @@ final class SnsCall extends AwsCall {
     private final @Nullable String certificatePath;
 
     private SnsCall(ApiRequest request, AwsSettings settings, String service, @Nullable String certificatePath) {
-        super(Api.SNS, request, service.equals(ServiceSignals.STS) ? STS_XML : SNS_XML, settings);
+        super(Api.SNS, request, protocolOf(request, service), settings);
         this.service = service;
         this.certificatePath = certificatePath;
     }
 
+    private static Protocol protocolOf(ApiRequest request, String service) {
+        if (service.equals(ServiceSignals.STS)) {
+            return STS_XML;
+        }
+        return isForOutbox(request) || "JSON".equals(ProtocolSignals.rawParameter(request, "ContentType"))
+                ? SNS_JSON
+                : SNS_XML;
+    }
+
+    private static boolean isForOutbox(ApiRequest request) {
+        return request.path().equals(SmsOutbox.PATH)
+                && (request.method().equals("GET") || request.method().equals("DELETE"));
+    }
+
     static @Nullable SnsCall detect(ApiRequest request, AwsSettings settings) {
+        if (isForOutbox(request)) {
+            return new SnsCall(request, settings, ServiceSignals.SNS, null);
+        }
         boolean isGet = request.method().equals("GET");
         if (!isGet && !request.method().equals("POST")) {
             return null;
@@ -100,12 +123,26 @@ final class SnsCall extends AwsCall {
         if (certificatePath != null) {
             return certificatePath;
         }
+        if (isForOutbox(request())) {
+            admit();
+            return SmsOutbox.PATH;
+        }
         if (!request().method().equals("GET") || !LINK_ACTIONS.contains(requestedAction())) {
             admit();
         }
         String action = requestedAction();
         boolean belongsToService = action.equals(SnsActions.GET_CALLER_IDENTITY) == service.equals(ServiceSignals.STS);
         return AwsActionHandlerMapping.routeOf(belongsToService ? action : "", false);
+    }
+
+    @Override
+    protected boolean onlyReads() {
+        return isForOutbox(request()) ? request().method().equals("GET") : super.onlyReads();
+    }
+
+    @Override
+    protected Map<String, String> parameters() {
+        return isForOutbox(request()) ? query().scalars() : Map.of();
     }
 
     @Override
@@ -190,6 +227,12 @@ final class SnsCall extends AwsCall {
             addCorsHeaders(response);
             response.contentType(SigningCertificate.CONTENT_TYPE)
                     .body(certificate.pem().getBytes(StandardCharsets.US_ASCII));
+        } else if (body instanceof JsonNode messages) {
+            addCorsHeaders(response);
+            response.contentType(QueryJsonProtocol.CONTENT_TYPE)
+                    .body(JsonMapper.shared().writeValueAsBytes(messages));
+        } else if (body == null && isForOutbox(request())) {
+            addCorsHeaders(response);
         } else {
             super.render(body, response);
         }

@@ -78,4 +78,23 @@ class PermissionsIT {
     void aPolicyHasAtMost30Kilobytes() {
         assertInvalid("Policy: must not be longer than 30720 characters", () -> add("a".repeat(30_720), "Publish"));
     }
+
+    @Test
+    @Contract(value = "2.4", evidence = Evidence.REPORTED)
+    void aPolicyNeedsTopicActionsUniqueIdsAndOneResource() {
+        String before = policy();
+        for (String action : new String[] {"sns:*", "sns:CreateTopic", "kms:Decrypt"}) {
+            assertInvalid(
+                    "Policy statement action out of service scope!",
+                    () -> sns.set(topic, "Policy", before.replace("SNS:Publish", action)));
+        }
+        assertInvalid(
+                "Every policy statement must have a unique ID",
+                () -> sns.set(topic, "Policy", "{\"Statement\":[{},{}]}"));
+        assertInvalid(
+                "Policy statement must apply to a single resource!",
+                () -> sns.set(topic, "Policy", "{\"Statement\":{\"Resource\":[\"a\",\"b\"]}}"));
+        assertThat(policy()).isEqualTo(before);
+        sns.set(topic, "Policy", before.replace("SNS:Publish", "sns:Receive"));
+    }
 }

@@ -70,8 +70,6 @@ class PublishIT {
                 () -> publish(request -> request.topicArn(null)
                         .targetArn("arn:aws:sns:" + Sns.REGION + ":" + sns.account + ":endpoint/APNS/app/1")));
         assertError(404, "NotFound", "Topic does not exist", () -> sns.publish(topic + "x", "Hello"));
-        assertThatThrownBy(() -> publish(request -> request.topicArn(null).phoneNumber("+15550100")))
-                .hasMessageContaining("does not support Publish with a PhoneNumber");
     }
 
     @Test
@@ -220,5 +218,41 @@ class PublishIT {
                 () -> batch(good, entry("b", "a".repeat(MAX_BYTES))));
         assertInvalid("Empty message", () -> batch(good, entry("b", "")));
         assertThat(sns.bodies(queue)).isEmpty();
+    }
+
+    @Test
+    @Contract(value = "4.1", evidence = Evidence.REPORTED)
+    void aPhoneNumberGetsAMessageIdIfItIsWellFormed() {
+        assertThat(sns.client
+                        .publish(request -> request.phoneNumber("+15550100").message("Hello"))
+                        .messageId())
+                .matches("[0-9a-f-]{36}");
+        for (String number : List.of("Ann", "+1234567890123456")) {
+            assertInvalid(
+                    "PhoneNumber Reason: " + number + " is not valid to publish to",
+                    () -> sns.client.publish(
+                            request -> request.phoneNumber(number).message("Hello")));
+        }
+    }
+
+    @Test
+    @Contract(value = "4.1", evidence = Evidence.DOCUMENTED)
+    void aTextMessageHasAtMost1600Characters() {
+        sns.client.publish(request -> request.phoneNumber("+15550100").message("é".repeat(1_600)));
+        assertInvalid(
+                "Message too long",
+                () -> sns.client.publish(
+                        request -> request.phoneNumber("+15550100").message("e".repeat(1_601))));
+    }
+
+    @Test
+    @Contract(value = "4.2", evidence = Evidence.REPORTED)
+    void reservedAttributeNamesAreRefusedUnlessTheyAreDeliveryOptions() {
+        for (String name : List.of("AWS.SNS.SMS.SenderId", "amazon.color")) {
+            assertThatThrownBy(() -> publish(
+                            request -> request.messageAttributes(Map.of(name, Sns.attribute("String", "Shop")))))
+                    .hasMessageContaining("reserved for use by Amazon");
+        }
+        publish(request -> request.messageAttributes(Map.of("AWS.SNS.MOBILE.APNS.TTL", Sns.attribute("String", "60"))));
     }
 }

@@ -127,6 +127,9 @@ class SubscriptionAttributesIT {
         assertInvalid(
                 "Delivery protocol [sms] does not support raw message delivery.",
                 () -> set("RawMessageDelivery", "true"));
+        assertInvalid(
+                "Delivery protocol [sms] does not support raw message delivery.",
+                () -> set("RawMessageDelivery", "false"));
     }
 
     @Test

@@ -162,12 +162,12 @@ class WireIT {
 
     @Test
     @Contract(value = "1.3", evidence = Evidence.ASSUMED)
-    void theActionsForSmsAndMobilePushSayThatTheyAreNotSupported() {
+    void theActionsForSmsSettingsAndMobilePushSayThatTheyAreNotSupported() {
         assertError(
                 400,
                 "InvalidAction",
                 "Polyqueue does not support ListPlatformApplications. "
-                        + "It has topics and subscriptions, but neither SMS nor mobile push.",
+                        + "It has topics and subscriptions, but neither SMS settings nor mobile push.",
                 sns.client::listPlatformApplications);
     }
 
@@ -195,5 +195,21 @@ class WireIT {
                             .errorCode())
                     .isEqualTo("InvalidAction");
         }
+    }
+
+    @Test
+    @Contract(value = "1.3", evidence = Evidence.ASSUMED)
+    void contentTypeJsonGetsResultsAndErrorsInJson() {
+        String topic = sns.topic();
+
+        assertThat(signed("sns", "Action=ListTopics&ContentType=JSON").body())
+                .startsWith("{\"ListTopicsResponse\":{\"ListTopicsResult\":{\"Topics\":[{\"TopicArn\":\"" + topic)
+                .contains("\"NextToken\":null");
+        assertThat(signed("sns", "Action=GetTopicAttributes&ContentType=JSON&TopicArn=" + topic)
+                        .body())
+                .contains("\"Attributes\":{", "\"Owner\":\"" + sns.account);
+        assertThat(signed("sns", "Action=GetTopicAttributes&ContentType=JSON&TopicArn=" + topic + "x")
+                        .body())
+                .startsWith("{\"Error\":{\"Code\":\"NotFound\"");
     }
 }

@@ -1,0 +1,121 @@
+package dev.polyqueue.admin.testtools.history;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.EventSource.ToPhone;
+import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
+import dev.polyqueue.api.aws.sns.SubscriptionArn;
+import dev.polyqueue.api.aws.sns.delivery.SnsMessage;
+import dev.polyqueue.api.aws.sns.publish.SmsOutbox;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.Publication;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.springframework.stereotype.Component;
+
+/** Keeps text messages as {@code pushed} events in the {@link History}. */
+@Component
+@ConditionalOnTestTools
+final class RecordedSms implements SmsOutbox {
+
+    /** Bounds a list. The allowance stands for the members of an entry beside its text and attributes. */
+    private static final long MAX_LISTED_BYTES = 4 << 20;
+
+    private static final int ENTRY_BYTES = 512;
+    private static final int MAX_CLEARED = 100_000;
+
+    private final History history;
+    private final Clocks clocks;
+    private final Executor executor;
+
+    /** The number of the latest cleared event, for each phone number. */
+    private final Cache<Selection, Long> cleared = Caffeine.newBuilder()
+            .maximumSize(MAX_CLEARED)
+            .executor(Runnable::run)
+            .build();
+
+    RecordedSms(History history, Clocks clocks, Executor testToolsExecutor) {
+        this.history = history;
+        this.clocks = clocks;
+        this.executor = testToolsExecutor;
+    }
+
+    @Override
+    public void add(String account, String region, Sms sms) {
+        Publication.Draft draft = sms.message().draft();
+        LoggedMessage message = new LoggedMessage(sms.id(), 0, 0, "", draft.body(), draft.attributes());
+        ToPhone source = new ToPhone(account, region, sms.phoneNumber());
+        history.add(
+                account,
+                List.of(new LoggedEvent(
+                        EventType.PUSHED,
+                        clocks.now(account),
+                        source,
+                        message,
+                        0,
+                        0,
+                        "Polyqueue sends nothing by the protocol sms")));
+    }
+
+    @Override
+    public CompletableFuture<List<Sms>> list(Selection selection) {
+        return CompletableFuture.supplyAsync(() -> latest(events(selection)), executor);
+    }
+
+    @Override
+    public CompletableFuture<Void> clear(Selection selection) {
+        return CompletableFuture.runAsync(
+                () -> events(selection)
+                        .forEach(event -> cleared.asMap().merge(keyOf(event), event.number(), Math::max)),
+                executor);
+    }
+
+    private List<MessageEvent> events(Selection selection) {
+        String wanted = selection.phoneNumber();
+        return history.sinceReset(Set.of(selection.account())).stream()
+                .filter(event -> event.pushedBy() == SubscriptionProtocol.SMS
+                        && event.source().region().equals(selection.region()))
+                .filter(event -> wanted == null || event.source().hasEndpoint(wanted))
+                .filter(event -> event.number() > cleared.asMap().getOrDefault(keyOf(event), 0L))
+                .toList();
+    }
+
+    private static Selection keyOf(MessageEvent event) {
+        EventSource source = event.source();
+        return new Selection(
+                source.account(), source.region(), source.endpoints().get(0));
+    }
+
+    private static List<Sms> latest(List<MessageEvent> events) {
+        List<Sms> messages = new ArrayList<>();
+        long bytes = 0;
+        for (int i = events.size() - 1; i >= 0 && bytes < MAX_LISTED_BYTES; i--) {
+            EventSource source = events.get(i).source();
+            TracedMessage message = events.get(i).message();
+            byte[] body = message.body();
+            if (body != null) {
+                SubscriptionArn subscription = source instanceof InTopic in
+                        ? SubscriptionArn.of(
+                                in.topic().key(), in.subscriptions().get(0).name())
+                        : null;
+                messages.add(new Sms(
+                        message.id(),
+                        source.endpoints().get(0),
+                        subscription,
+                        new SnsMessage(new Publication.Draft(body, message.attributes(), null, ""))));
+                bytes += ENTRY_BYTES
+                        + body.length
+                        + SnsMessage.sizeOf(message.attributes().user());
+            }
+        }
+        Collections.reverse(messages);
+        return messages;
+    }
+}

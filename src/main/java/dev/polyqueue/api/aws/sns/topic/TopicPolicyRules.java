@@ -1,0 +1,67 @@
+package dev.polyqueue.api.aws.sns.topic;
+
+import dev.polyqueue.api.aws.sns.SnsError;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** The topic policies that SNS is known to refuse (contract section 2.4). */
+final class TopicPolicyRules {
+
+    /** The actions that a topic policy can name, in lower case. */
+    private static final Set<String> ACTIONS = Set.of(
+            "addpermission",
+            "deletetopic",
+            "getdataprotectionpolicy",
+            "gettopicattributes",
+            "listsubscriptionsbytopic",
+            "listtagsforresource",
+            "publish",
+            "putdataprotectionpolicy",
+            "receive",
+            "removepermission",
+            "settopicattributes",
+            "subscribe",
+            "tagresource",
+            "untagresource");
+
+    private static final String PREFIX = "sns:";
+
+    private TopicPolicyRules() {}
+
+    /** @param action without the service prefix */
+    static boolean isTopicAction(String action) {
+        return ACTIONS.contains(action.toLowerCase(Locale.ROOT));
+    }
+
+    static void check(JsonNode policy) {
+        Set<String> ids = new HashSet<>();
+        for (JsonNode statement : oneOrMany(policy.path("Statement"))) {
+            if (!ids.add(statement.path("Sid").asString(""))) {
+                throw SnsError.invalidAttribute("Every policy statement must have a unique ID");
+            }
+            if (!oneOrMany(statement.path("Action")).stream().allMatch(action -> isInScope(action.asString("")))) {
+                throw SnsError.invalidAttribute("Policy statement action out of service scope!");
+            }
+            if (oneOrMany(statement.path("Resource")).size() > 1) {
+                throw SnsError.invalidAttribute("Policy statement must apply to a single resource!");
+            }
+        }
+    }
+
+    /** A bare {@code *} is accepted, because no report shows that SNS refuses it. */
+    private static boolean isInScope(String action) {
+        return action.equals("*")
+                || (action.regionMatches(true, 0, PREFIX, 0, PREFIX.length())
+                        && isTopicAction(action.substring(PREFIX.length())));
+    }
+
+    private static List<JsonNode> oneOrMany(JsonNode value) {
+        if (value.isMissingNode()) {
+            return List.of();
+        }
+        return value.isArray() ? List.copyOf(value.values()) : List.of(value);
+    }
+}
