@@ -19,7 +19,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 class SmsWithoutTestToolsIT {
 
     @Test
-    void theLogAndTheMetricsSayThatTextsAreDiscarded(CapturedOutput log) {
+    void theLogTheMetricsAndTheConsoleSayThatTextsAreDiscarded(CapturedOutput log) {
         try (TestServer server = TestServer.start("polyqueue.test-tools=false")) {
             Sns sns = Sns.on(server, "111122223333");
             Http http = new Http(server);
@@ -31,6 +31,10 @@ class SmsWithoutTestToolsIT {
 
             await().untilAsserted(() ->
                     assertThat(http.get("/actuator/prometheus").body()).containsPattern("outcome=\"discarded\".*} 1"));
+            await().untilAsserted(() -> assertThat(http.get("/_polyqueue/topics/%s?api=SNS&account=%s&region=%s"
+                                    .formatted(Sns.nameOf(topic), sns.account, Sns.REGION))
+                            .body())
+                    .contains("\"delivered\":0,\"skipped\":1"));
             assertThat(log.getAll())
                     .containsPattern("WARN.*Polyqueue sends no SMS")
                     .containsPattern("WARN.*sends nothing by the protocol sms")

@@ -47,7 +47,8 @@ final class DeliveryCounter implements PushObserver {
     public void ended(Push push, Push.Outcome outcome, @Nullable String reason) {
         boolean isRetried = outcome == Push.Outcome.FAILED;
         if (!isRetried && !push.publication().draft().confirmation()) {
-            add(push.subscription(), outcome == Push.Outcome.DELIVERED ? DELIVERED : FAILED);
+            DeliveryCounts success = reason == null ? DELIVERED : SKIPPED; // with a reason, nothing was sent
+            add(push.subscription(), outcome == Push.Outcome.DELIVERED ? success : FAILED);
         }
     }
 

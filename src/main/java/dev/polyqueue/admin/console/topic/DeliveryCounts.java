@@ -3,7 +3,8 @@ package dev.polyqueue.admin.console.topic;
 /**
  * The outcomes of a subscription's messages on this server since it started.
  *
- * @param skipped how many did not match its filter, or were published before it was confirmed
+ * @param skipped how many did not match its filter, were published before it was confirmed, or were not sent
+ *     because of its protocol, such as {@code sms}
  * @param failed how many were dropped or dead-lettered after their last attempt
  */
 record DeliveryCounts(long delivered, long skipped, long failed) {

@@ -49,7 +49,8 @@ final class MessageRules {
     }
 
     /** @param origin the server's URL, for the links in pushed messages */
-    static SnsMessage check(@Nullable Topic topic, MessageParameters sent, @Nullable String traceHeader, String origin) {
+    static SnsMessage check(
+            @Nullable Topic topic, MessageParameters sent, @Nullable String traceHeader, String origin) {
         if (sent.message().isEmpty()) {
             throw SnsError.EMPTY_MESSAGE.exception();
         }
