@@ -2981,7 +2981,7 @@ components:
         skipped:
           type: integer
           format: int64
-          description: "How many did not match its filter, or were published before it was confirmed"
+          description: "How many did not match its filter, were published before it was confirmed, or were not sent because of its protocol, such as `sms`"
         failed:
           type: integer
           format: int64

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.action.SnsActions;
 import dev.polyqueue.testing.TestServer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.springframework.util.StringUtils;
 
 /** The documents of SQS and SNS describe exactly the actions that exist. Each other API has a {@code RoutesDescribedIT}. */
 class CompletenessIT {
@@ -16,8 +18,10 @@ class CompletenessIT {
 
     @Test
     void theSnsDocumentDescribesExactlyTheExistingActions() {
-        assertThat(Document.of(ApiDocument.SNS).operations())
-                .extracting(Operation::id)
+        Stream<Operation> ofLocalStack = Document.of(ApiDocument.SERVER).operations().stream()
+                .filter(operation -> operation.path().startsWith("/_aws/sns/"));
+        assertThat(Stream.concat(Document.of(ApiDocument.SNS).operations().stream(), ofLocalStack))
+                .extracting(operation -> StringUtils.capitalize(operation.id()))
                 .containsExactlyInAnyOrderElementsOf(mapping("sns").actions());
         assertThat(mapping("sns").awsActions())
                 .filteredOn(action -> !action.equals(SnsActions.GET_CALLER_IDENTITY))
