@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 /** The hand-written document describes exactly the operations that are in no other. */
 class ServerDocumentIT {
 
-    /** Operations that the handler mappings of SQS and SNS find, and health groups, which Spring maps with a wildcard. */
+    /** Operations that AWS's handler mappings find, and health groups, which Spring maps with a wildcard. */
     private static final Set<String> NOT_LISTED = Set.of(
             "get /_aws/sns/sms-messages",
             "delete /_aws/sns/sms-messages",

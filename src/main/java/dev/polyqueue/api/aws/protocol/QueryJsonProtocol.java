@@ -8,8 +8,8 @@ import org.springframework.util.ObjectUtils;
 import tools.jackson.databind.node.NullNode;
 
 /**
- * The query protocol with responses in JSON, for clients that accept only that (SQS contract sections 1.6, 1.7). In SQS, a map
- * is a list of entries with a name and a value.
+ * The query protocol with responses in JSON, for clients that accept only that (SQS contract sections 1.6, 1.7). In
+ * SQS, a map is a list of entries with a name and a value.
  */
 public final class QueryJsonProtocol implements Protocol {
 

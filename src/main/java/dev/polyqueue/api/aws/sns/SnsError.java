@@ -24,7 +24,8 @@ public enum SnsError {
             SnsErrorShape.AUTHORIZATION_ERROR, "User: %s is not authorized to perform: SNS:%s on resource: %s %s"),
     NOT_SUPPORTED(
             AwsErrorShape.UNKNOWN_OPERATION,
-            "Polyqueue does not support %s. It has topics and subscriptions, but neither SMS settings nor mobile push."),
+            "Polyqueue does not support %s. It has topics and subscriptions, but neither SMS settings"
+                    + " nor mobile push."),
     STS_NOT_SUPPORTED(
             AwsErrorShape.UNKNOWN_OPERATION, "Polyqueue does not support %s. Of STS, it has only GetCallerIdentity."),
     THROTTLED(SnsErrorShape.THROTTLED, "Rate exceeded"),
