@@ -5,7 +5,7 @@
 # They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python example needs pytest and boto3.
 #   scripts/examples.sh [--repeat N] [--bugs] [--own-server] [name...]
 #   --repeat N    runs each example N times, and stops at the first failure
-#   --bugs        applies each scripts/examples/bugs/<example>-<bug>.patch instead. The tests must then fail, and print the text
+#   --bugs        applies each scripts/examples/bugs/<example>/<bug>.patch instead. The tests must then fail, and print the text
 #                 that follows "Expect: " in the patch's first line
 #   --own-server  lets the client of each example start a server, which must leave no process
 set -euo pipefail
@@ -130,7 +130,7 @@ run_repeatedly() {
 }
 
 run_with_bugs() {
-  local patch expected patches=("$PWD/scripts/examples/bugs/$example"-*.patch)
+  local patch expected patches=("$PWD/scripts/examples/bugs/$example"/*.patch)
   ((${#patches[@]})) || fail "scripts/examples/bugs has no patch for $example."
   for patch in "${patches[@]}"; do
     expected=$(sed -n '1s/^Expect: //p' "$patch")
@@ -139,7 +139,7 @@ run_with_bugs() {
     ! in_copy run_tests || fail "The tests of $example pass with $patch."
     grep -qF -- "$expected" "$log" || fail "$(< "$log")"$'\n'"With $patch, $example has not printed: $expected"
     git -C "$copy" apply --reverse "$patch"
-    echo "ok  $(basename "$patch" .patch): $expected"
+    echo "ok  $example, $(basename "$patch" .patch): $expected"
   done
 }
 
