@@ -10,6 +10,7 @@ const path = require('node:path');
 
 /** scripts/release.sh adds this file, which describes the release's jars. */
 const RELEASE = path.join(__dirname, 'release.json');
+const CACHE_VARIABLE = process.platform === 'win32' ? 'LOCALAPPDATA' : 'XDG_CACHE_HOME';
 const DOWNLOAD_SECONDS = 900;
 const SILENCE_SECONDS = 60;
 const MAX_REDIRECTS = 10;
@@ -21,7 +22,7 @@ const PROGRESS_STEPS = 10;
  */
 async function findJar(java, env, notify) {
   if (env.POLYQUEUE_JAR) return existing(env.POLYQUEUE_JAR, 'Correct POLYQUEUE_JAR, or unset it');
-  const caches = (process.platform === 'win32' ? env.LOCALAPPDATA : env.XDG_CACHE_HOME) || path.join(homedir(), '.cache');
+  const caches = env[CACHE_VARIABLE] || path.join(homedir(), '.cache');
   const cache = path.join(caches, 'polyqueue');
   if (!existsSync(RELEASE)) {
     return existing(
@@ -57,10 +58,16 @@ async function download({ url, size, sha256 }, directory, options) {
     await fs.utimes(jar, new Date(), new Date()).catch(() => {}); // the server removes what is unused for 30 days
     return jar;
   }
+  try {
+    await fs.mkdir(directory, { recursive: true });
+    await fs.access(directory, fs.constants.W_OK);
+  } catch {
+    // A user in a container often has no home directory
+    throw new Error(`Cannot write to ${directory}. Set ${CACHE_VARIABLE} to a writable directory, or POLYQUEUE_JAR to a copy of ${url}`);
+  }
   options.notify(`Polyqueue is downloading its server (${Math.floor(size / 1e6)} MB) from ${url}`);
   const incomplete = path.join(directory, `polyqueue-${randomUUID()}.part`); // other runs may be downloading too
   try {
-    await fs.mkdir(directory, { recursive: true });
     await fs.writeFile(incomplete, chunks(url, size, options));
     if ((await checksum(incomplete)) !== sha256) throw new Error(`its SHA-256 checksum is not ${sha256}`);
     await fs.rename(incomplete, jar);

@@ -81,6 +81,14 @@ test('POLYQUEUE_JAR needs no network', async (t) => {
   assert.deepEqual(requests, []);
 });
 
+test('a cache that cannot be written is explained', async (t) => {
+  const { requests, find, entries } = await createRelease(t);
+  fs.writeFileSync(path.dirname(entries), ''); // a file, because permissions do not stop root
+
+  await assert.rejects(find(), /Cannot write to .*entries.*Set XDG_CACHE_HOME/);
+  assert.deepEqual(requests, []);
+});
+
 test('two runs can download at once', async (t) => {
   const { find, entries } = await createRelease(t);
 

@@ -16,6 +16,7 @@ from typing import BinaryIO
 
 # scripts/release.sh adds this file, which describes the release's jars
 RELEASE = Path(__file__).with_name("release.json")
+CACHE_VARIABLE = "LOCALAPPDATA" if os.name == "nt" else "XDG_CACHE_HOME"
 DOWNLOAD_SECONDS = 900
 SILENCE_SECONDS = 60
 PROGRESS_STEPS = 10
@@ -32,7 +33,7 @@ def find_jar(java: str, notify: Callable[[str], None]) -> Path:
     """
     if configured := os.environ.get("POLYQUEUE_JAR"):
         return _existing(Path(configured), "Correct POLYQUEUE_JAR, or unset it")
-    caches = os.environ.get("LOCALAPPDATA" if os.name == "nt" else "XDG_CACHE_HOME") or Path.home() / ".cache"
+    caches = os.environ.get(CACHE_VARIABLE) or Path.home() / ".cache"
     cache = Path(caches, "polyqueue")
     if not RELEASE.exists():
         return _existing(
@@ -70,10 +71,16 @@ def _download(url: str, size: int, sha256: str, directory: Path, notify: Callabl
         with contextlib.suppress(OSError):
             jar.touch()  # the server removes what is unused for 30 days
         return jar
+    with contextlib.suppress(OSError):
+        directory.mkdir(parents=True, exist_ok=True)
+    if not os.access(directory, os.W_OK):  # as for a user without a home directory in a container
+        raise RuntimeError(
+            f"Cannot write to {directory}. Set {CACHE_VARIABLE} to a writable directory,"
+            f" or POLYQUEUE_JAR to a copy of {url}"
+        )
     notify(f"Polyqueue is downloading its server ({size // 1_000_000} MB) from {url}")
     incomplete = directory / f"polyqueue-{uuid.uuid4()}.part"  # other runs may be downloading too
     try:
-        directory.mkdir(parents=True, exist_ok=True)
         with incomplete.open("xb") as file:
             _copy(url, size, file, notify)
         if _checksum(incomplete) != sha256:

@@ -95,6 +95,15 @@ def test_polyqueue_jar_needs_no_network(site, monkeypatch, tmp_path):
     assert site.requests == []
 
 
+def test_a_cache_that_cannot_be_written_is_explained(site):
+    site.entries.parent.touch()  # a file, because permissions do not stop root
+
+    with pytest.raises(RuntimeError, match="Cannot write to .*entries.*Set XDG_CACHE_HOME"):
+        site.find()
+
+    assert site.requests == []
+
+
 def test_two_runs_can_download_at_once(site):
     both = threading.Barrier(2, timeout=60)
 
