@@ -30,9 +30,10 @@ is_host() {
   return 1
 }
 
-# Only the links in SNS messages follow these. Queue URLs keep the host that each client called, which it can reach
+# Only the links in SNS messages follow these. Queue URLs keep the host that each client called, which it can reach.
+# Testcontainers 1 sets LOCALSTACK_HOST=localhost and maps a random port, which only the requests reveal
 if [[ -z ${POLYQUEUE_SNS_PUBLIC_BASE_URL:-}${POLYQUEUE_AWS_PUBLIC_BASE_URL:-} ]] &&
-  { is_host FLOCI_HOSTNAME || is_host LOCALSTACK_HOST; }; then
+  { is_host FLOCI_HOSTNAME || { [[ ${LOCALSTACK_HOST:-} != localhost ]] && is_host LOCALSTACK_HOST; }; }; then
   authority=${BASH_REMATCH[1]}${BASH_REMATCH[2]:-:${first_port:-4566}}
   export POLYQUEUE_SNS_PUBLIC_BASE_URL=http${POLYQUEUE_TLS_CERTIFICATE:+s}://$authority
 fi

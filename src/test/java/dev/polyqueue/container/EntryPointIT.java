@@ -153,6 +153,8 @@ class EntryPointIT {
             LOCALSTACK_HOST=a POLYQUEUE_TLS_CERTIFICATE=a.pem                | https://a:4566         |
             FLOCI_HOSTNAME=floci                                             | http://floci:4566      |
             LOCALSTACK_HOST=http://localstack:4566                           |                        |
+            LOCALSTACK_HOST=localhost                                        |                        |
+            LOCALSTACK_HOST=localhost:4567                                   | http://localhost:4567  |
             LOCALSTACK_HOST= SNS_CERT_URL_HOST=                              |                        |
             LOCALSTACK_HOST=a POLYQUEUE_AWS_PUBLIC_BASE_URL=http://b         |                        |
             LOCALSTACK_HOST=a POLYQUEUE_SNS_PUBLIC_BASE_URL=http://b         | http://b               |

@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sns.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -160,14 +161,7 @@ class ApplicationBugsIT {
     @Test
     void nothingIsProvedWhileAPushWaitsForItsRetry() {
         try (Receiver receiver = new Receiver().answering(204)) {
-            String topic = sns.topic("news" + suffix, Map.of());
-            sns.subscribe(topic, "http", receiver.url(), Map.of());
-            await().until(() -> !receiver.bodies().isEmpty());
-            String token = JsonMapper.shared()
-                    .readTree(receiver.bodies().get(0))
-                    .path("Token")
-                    .stringValue();
-            sns.client.confirmSubscription(request -> request.topicArn(topic).token(token));
+            String topic = topicFor(receiver);
             receiver.answering(500);
             account.post("clock/freeze", "");
             sns.publish(topic, "order");
@@ -177,7 +171,43 @@ class ApplicationBugsIT {
             assertThat(failure(account.get(noInvoice + "&settle=50ms"), 409, "StillInFlight"))
                     .contains("could not be pushed by topic news");
             sns.client.deleteTopic(request -> request.topicArn(topic));
+            assertThat(found("exactly=0&settle=50ms"))
+                    .as("nothing will be retried now")
+                    .isEmpty();
         }
+    }
+
+    @Test
+    void nothingIsProvedWhileAnEndpointHandlesAPush() {
+        try (Receiver receiver = new Receiver()) {
+            String topic = topicFor(receiver);
+            CountDownLatch handled = new CountDownLatch(1);
+            receiver.answering(post -> {
+                handled.await();
+                return 204;
+            });
+            sns.publish(topic, "order");
+
+            assertThat(failure(account.get(noInvoice + "&settle=50ms"), 409, "StillInFlight"))
+                    .contains("was published to topic news", "is not pushed yet");
+            handled.countDown();
+            assertThat(found("exactly=0&settle=60s")).isEmpty();
+            sns.client.deleteTopic(request -> request.topicArn(topic));
+        }
+    }
+
+    @Test
+    void theTestIsWarnedThatAFunctionGetsNoMessages() {
+        String topic = sns.topic("news" + suffix, Map.of());
+        sns.subscribe(topic, "lambda", "arn:aws:lambda:us-east-1:" + account.number + ":function:bill", Map.of());
+        sns.subscribe(topic, "sms", "+15550100", Map.of());
+        sns.publish(topic, "order");
+        assertThat(values(account.get("events?type=pushed&atLeast=2&wait=60s"), "body"))
+                .hasSize(2);
+
+        assertThat(account.get("warnings").body().toString())
+                .contains("sends nothing by the protocol lambda")
+                .doesNotContain("protocol sms");
     }
 
     @Test
@@ -219,6 +249,18 @@ class ApplicationBugsIT {
     private String topicFor(String queue, Map<String, String> attributes) {
         String topic = sns.topic("news" + suffix, Map.of());
         sns.subscribe(topic, "sqs", "arn:aws:sqs:us-east-1:" + account.number + ":" + queue + suffix, attributes);
+        return topic;
+    }
+
+    private String topicFor(Receiver receiver) {
+        String topic = sns.topic("news" + suffix, Map.of());
+        sns.subscribe(topic, "http", receiver.url(), Map.of());
+        await().until(() -> !receiver.bodies().isEmpty());
+        String token = JsonMapper.shared()
+                .readTree(receiver.bodies().get(0))
+                .path("Token")
+                .stringValue();
+        sns.client.confirmSubscription(request -> request.topicArn(topic).token(token));
         return topic;
     }
 

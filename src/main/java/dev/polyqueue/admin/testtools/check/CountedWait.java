@@ -6,11 +6,13 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.account.QuietAccounts;
 import dev.polyqueue.admin.testtools.account.QuietAccounts.Outcome;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.topic.TopicService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,7 @@ final class CountedWait {
     private final QuietAccounts quiet;
     private final History history;
     private final RequestJournal journal;
+    private final TopicService topics;
     private final MessageTexts texts;
     private final Clocks clocks;
     private final Executor executor;
@@ -41,6 +44,7 @@ final class CountedWait {
             QuietAccounts quiet,
             History history,
             RequestJournal journal,
+            TopicService topics,
             MessageTexts texts,
             Clocks clocks,
             Executor testToolsExecutor) {
@@ -48,6 +52,7 @@ final class CountedWait {
         this.quiet = quiet;
         this.history = history;
         this.journal = journal;
+        this.topics = topics;
         this.texts = texts;
         this.clocks = clocks;
         this.executor = testToolsExecutor;
@@ -138,14 +143,28 @@ final class CountedWait {
             return stuck.thenComposeAsync(
                     inFlight -> inFlight > 0
                             ? completedFuture(stillInFlight(inFlight, pending(this::isInFlight)))
-                            : awaitEnd(pending(copy -> copy.last().type() == EventType.PUSH_FAILED
-                                    || outcome == Outcome.BUSY && isBeingProcessed(copy))),
+                            : awaitEnd(pending(copy -> isUnfinished(copy, outcome))),
                     executor);
         }
 
+        private boolean isUnfinished(MessageCopy copy, Outcome outcome) {
+            if (copy.source() instanceof InTopic in) {
+                return (outcome != Outcome.QUIET || copy.last().type() == EventType.PUSH_FAILED) && stillExists(in);
+            }
+            return outcome == Outcome.BUSY && isBeingProcessed(copy);
+        }
+
+        /** The pushes of a deleted subscription end without an event. */
+        private boolean stillExists(InTopic source) {
+            return topics.findCached(source.topic().key())
+                    .flatMap(topic ->
+                            topic.subscription(source.subscriptions().get(0).id()))
+                    .isPresent();
+        }
+
         /**
-         * Gives messages the settling time to be finished. In a busy account some message is always in flight for a
-         * moment, and a failed push may soon be retried.
+         * Gives messages the settling time to be finished. In a busy account some message or push is always in
+         * flight for a moment, and a failed push may soon be retried.
          */
         private CompletableFuture<Optional<UnfinishedWork>> awaitEnd(List<MessageCopy> copies) {
             return waits.until(

@@ -26,6 +26,7 @@ import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.platform.AccountWarnings;
 import dev.polyqueue.platform.push.PushLog;
 import dev.polyqueue.platform.push.PushResult;
 import java.util.Collections;
@@ -59,6 +60,7 @@ class SnsPushSender implements PushSender {
     private final HttpDelivery http;
     private final MessageSigner signer;
     private final PushLog pushLog;
+    private final AccountWarnings warnings;
     private final SnsSettings settings;
 
     /**
@@ -84,12 +86,14 @@ class SnsPushSender implements PushSender {
             HttpDelivery http,
             MessageSigner signer,
             PushLog pushLog,
+            AccountWarnings warnings,
             SnsSettings settings) {
         this.access = access;
         this.sqs = sqs;
         this.http = http;
         this.signer = signer;
         this.pushLog = pushLog;
+        this.warnings = warnings;
         this.settings = settings;
     }
 
@@ -192,12 +196,13 @@ class SnsPushSender implements PushSender {
 
     private AttemptResult discard(Push push, SubscriptionProtocol protocol) {
         String reason = "Polyqueue sends nothing by the protocol " + protocol.wireName();
+        String warning = "Subscription %s of topic %s gets no messages: %s"
+                .formatted(push.subscription().name(), push.topic().key().name(), reason);
+        if (!protocol.isForPeople()) { // a test awaits texts and mails as events, and expects nothing to be sent
+            warnings.add(push.topic().account(), warning);
+        }
         if (loggedAsUndeliverable.add(push.subscription().id())) {
-            log.warn(
-                    "Subscription {} of topic {} gets no messages: {}",
-                    push.subscription().name(),
-                    push.topic().key().name(),
-                    reason);
+            log.warn(warning);
         }
         return AttemptResult.discarded(reason);
     }

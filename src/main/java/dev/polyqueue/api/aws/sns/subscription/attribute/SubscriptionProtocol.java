@@ -34,6 +34,11 @@ public enum SubscriptionProtocol {
         return this == HTTP || this == HTTPS;
     }
 
+    /** Whether the endpoint is a phone number or an email address. */
+    public boolean isForPeople() {
+        return this == SMS || this == EMAIL || this == EMAIL_JSON;
+    }
+
     /** Whether Polyqueue sends anything to such endpoints. */
     public boolean delivers() {
         return this == SQS || isHttp();
