@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * The allow-list of hosts that messages may be posted to. A host is matched by name first, then by address.
  *
- * @param privateNetworks whether this machine, the host of its container and private networks are allowed without being listed
+ * @param privateNetworks whether this machine, the host of its container and private networks are allowed without
+ *     being listed
  */
 record Destinations(List<String> names, List<Network> networks, boolean privateNetworks) {
 

@@ -32,7 +32,8 @@ public final class MessageHistory {
     }
 
     /**
-     * Returns a message's events, oldest first, including those in the queues that it was dead-lettered from. If a topic delivered it without an envelope, the first event is its publication.
+     * Returns a message's events, oldest first, including those in the queues that it was dead-lettered from. If a
+     * topic delivered it without an envelope, the first event is its publication.
      *
      * @param queue the queue that it is or was in
      */

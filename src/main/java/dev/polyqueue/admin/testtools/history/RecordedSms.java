@@ -25,10 +25,11 @@ import org.springframework.stereotype.Component;
 @ConditionalOnTestTools
 final class RecordedSms implements SmsOutbox {
 
-    /** Bounds a list. The allowance stands for the members of an entry beside its text and attributes. */
     private static final long MAX_LISTED_BYTES = 4 << 20;
 
+    /** The estimated size of a listed message without its text and attributes. */
     private static final int ENTRY_BYTES = 512;
+
     private static final int MAX_CLEARED = 100_000;
 
     private final History history;
