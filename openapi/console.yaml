@@ -2070,6 +2070,75 @@ paths:
                 $ref: "#/components/schemas/TopicView"
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/topics/{topic}/messages:
+    post:
+      tags:
+      - Topics
+      summary: Publishes a message
+      description: The rules and errors are those of the topic's API.
+      operationId: publishToTopic
+      parameters:
+      - name: topic
+        in: path
+        description: The name of the topic
+        required: true
+        schema:
+          type: string
+        example: headlines
+      - name: api
+        in: query
+        description: "`SNS`, the default, or `MNS`"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - SNS
+          - MNS
+        example: MNS
+      - name: account
+        in: query
+        description: "By default, the API's default"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: region
+        in: query
+        description: "By default, the API's default"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TopicMessage"
+            examples:
+              message:
+                value:
+                  body: Rain tomorrow
+                  tag: weather
+              refused:
+                value:
+                  body: Rain tomorrow
+                  tag: longer than sixteen characters
+        required: true
+      responses:
+        "201":
+          description: Created
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PublishedMessage"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+        "404":
+          $ref: "#/components/responses/NoSuchTopic"
   /_polyqueue/topics/{topic}/subscriptions:
     post:
       tags:
@@ -2611,60 +2680,6 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TailPage"
-  /_polyqueue/topics/{topic}/messages:
-    post:
-      tags:
-      - Topics
-      summary: Publishes a message
-      description: The rules and errors are those of the topic's API.
-      operationId: publishToTopic
-      parameters:
-      - name: topic
-        in: path
-        description: The name of the topic
-        required: true
-        schema:
-          type: string
-      - name: api
-        in: query
-        description: "`SNS`, the default, or `MNS`"
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          enum:
-          - SNS
-          - MNS
-      - name: account
-        in: query
-        description: "By default, the API's default"
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-      - name: region
-        in: query
-        description: "By default, the API's default"
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/TopicMessage"
-        required: true
-      responses:
-        "201":
-          description: Created
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PublishedMessage"
 components:
   schemas:
     About:

@@ -259,6 +259,14 @@ operations:
     examples: {topic: {value: {name: headlines}}, refused: {value: {name: head lines}}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   listTopics: {}
+  publishToTopic:
+    parameters: {topic: {example: headlines}, api: {example: MNS}}
+    examples:
+      message: {value: {body: Rain tomorrow, tag: weather}}
+      refused: {value: {body: Rain tomorrow, tag: longer than sixteen characters}}
+    responses:
+      '400': {$ref: '#/components/responses/InvalidRequest'}
+      '404': {$ref: '#/components/responses/NoSuchTopic'}
   addSubscription:
     parameters: {topic: {example: headlines}, api: {example: MNS}}
     examples:
