@@ -96,7 +96,7 @@ final class ExtensionSamples {
                 Parallel.class,
                 PerClass.class,
                 OneInstance.class,
-                OneInstancePerTest.class,
+                PerTestAccountWithOneInstance.class,
                 DefaultAccounts.class,
                 Failing.class,
                 Warned.class,
@@ -260,7 +260,7 @@ final class ExtensionSamples {
 
     @PolyqueueTest(account = Account.PER_TEST)
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-    static class OneInstancePerTest {
+    static class PerTestAccountWithOneInstance {
 
         @Test
         void test() {}

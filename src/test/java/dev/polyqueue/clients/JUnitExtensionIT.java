@@ -102,7 +102,8 @@ class JUnitExtensionIT {
     void anApplicationThatIsStartedOnceKeepsItsAccount() {
         assertPassed("PerClass", 3);
         assertPassed("OneInstance", 2);
-        assertThat(failure("OneInstancePerTest")).contains("PER_TEST is not possible", "Use account = SHARED");
+        assertThat(failure("PerTestAccountWithOneInstance"))
+                .contains("PER_TEST is not possible", "Use account = SHARED");
     }
 
     @Test

@@ -40,7 +40,7 @@ class PushMetricsTest {
 
         Map<Labels, Double> series = series();
 
-        assertThat(series).hasSize(12);
+        assertThat(series).hasSize(15);
         assertThat(series.get(labels("mns", "1", "r", "a", "delivered"))).isEqualTo(2);
         assertThat(series.get(labels("mns", "1", "r", "a", "failed"))).isEqualTo(1);
         assertThat(series.get(labels("mns", "1", "r", "b", "dropped"))).isEqualTo(1);
@@ -65,7 +65,7 @@ class PushMetricsTest {
         pushes.ended(a, Outcome.DELIVERED, null);
         pushes.ended(push(2, "b"), Outcome.DELIVERED, null);
         there.remove(a.topic().key());
-        assertThat(series()).hasSize(8);
+        assertThat(series()).hasSize(10);
 
         Push again = push(5, "a");
         pushes.ended(again, Outcome.DELIVERED, null);
@@ -77,7 +77,7 @@ class PushMetricsTest {
     void aRecreatedTopicDoesNotKeepTheMetricsOfTheOldOne() {
         pushes.ended(push(1, "a"), Outcome.DELIVERED, null);
         push(6, "a");
-        assertThat(series()).hasSize(4);
+        assertThat(series()).hasSize(5);
     }
 
     @Test
@@ -86,7 +86,7 @@ class PushMetricsTest {
             throw new IllegalStateException("no connection");
         });
         cut.ended(push(1, "a"), Outcome.DELIVERED, null);
-        assertThat(series(cut)).hasSize(8);
+        assertThat(series(cut)).hasSize(10);
     }
 
     private Map<Labels, Double> series() {
