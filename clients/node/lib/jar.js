@@ -34,6 +34,10 @@ async function findJar(java, env, notify) {
   const platform = platformOf(java, env);
   const jar = release.jars[platform];
   if (!jar) throw new Error(`Polyqueue has no server for ${platform}. Set POLYQUEUE_IMAGE or POLYQUEUE_URL`);
+  if (env.POLYQUEUE_DOWNLOAD_URL?.includes('@')) {
+    // Notices and errors show the URL. Parsing it would miss a password that contains a slash
+    throw new Error('POLYQUEUE_DOWNLOAD_URL must not contain a user name or password. Write an @ in its path as %40');
+  }
   const base = (env.POLYQUEUE_DOWNLOAD_URL || release.url).replace(/\/+$/, '');
   return download({ url: `${base}/${jar.path}`, size: jar.size, sha256: jar.sha256 }, path.join(cache, 'entries'), { env, notify });
 }

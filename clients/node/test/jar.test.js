@@ -63,6 +63,16 @@ test('a damaged jar is replaced from the mirror', async (t) => {
   assert.deepEqual(requests, ['/mirror/v1/server.jar']);
 });
 
+test('a mirror with a password is refused without showing it', async (t) => {
+  const { url, requests, notices, find } = await createRelease(t);
+
+  await assert.rejects(find({ POLYQUEUE_DOWNLOAD_URL: `${url.replace('//', '//alice:secret@')}/missing` }), (error) => {
+    assert.doesNotMatch(error.stack, /alice|secret/);
+    return error.message.includes('POLYQUEUE_DOWNLOAD_URL must not contain a user name or password');
+  });
+  assert.deepEqual([...notices, ...requests], []);
+});
+
 if (process.allowedNodeEnvironmentFlags.has('--use-env-proxy')) {
   test('a proxy is used', async (t) => {
     const { url, requests, find } = await createRelease(t);

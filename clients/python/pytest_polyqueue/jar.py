@@ -44,6 +44,11 @@ def find_jar(java: str, notify: Callable[[str], None]) -> Path:
     platform = _platform(java)
     if not (jar := release["jars"].get(platform)):
         raise RuntimeError(f"Polyqueue has no server for {platform}. Set POLYQUEUE_IMAGE or POLYQUEUE_URL")
+    # Notices and errors show the URL. Parsing it would miss a password that contains a slash
+    if "@" in os.environ.get("POLYQUEUE_DOWNLOAD_URL", ""):
+        raise RuntimeError(
+            "POLYQUEUE_DOWNLOAD_URL must not contain a user name or password. Write an @ in its path as %40"
+        )
     base = (os.environ.get("POLYQUEUE_DOWNLOAD_URL") or release["url"]).rstrip("/")
     return _download(f"{base}/{jar['path']}", jar["size"], jar["sha256"], cache / "entries", notify)
 

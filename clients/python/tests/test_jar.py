@@ -77,6 +77,19 @@ def test_a_damaged_jar_is_replaced_from_the_mirror(site, monkeypatch):
     assert site.requests == ["/mirror/v1/server.jar"]
 
 
+def test_a_mirror_with_a_password_is_refused_without_showing_it(site, monkeypatch):
+    monkeypatch.setenv("POLYQUEUE_DOWNLOAD_URL", f"{site.url.replace('//', '//alice:secret@')}/missing")
+    notices = []
+
+    with pytest.raises(RuntimeError, match="POLYQUEUE_DOWNLOAD_URL must not contain a user name or password") as error:
+        site.find(notices.append)
+
+    # pytest's report shows the arguments of each function, and with --showlocals its variables
+    error.traceback = error.traceback.cut(path=jar.__file__)
+    assert "alice:secret" not in str(error.getrepr(funcargs=True, showlocals=True, truncate_locals=False))
+    assert notices == site.requests == []
+
+
 def test_a_proxy_is_used(site, monkeypatch):
     monkeypatch.setenv("POLYQUEUE_DOWNLOAD_URL", "http://downloads.invalid/mirror")
     monkeypatch.setenv("http_proxy", site.url)

@@ -10,6 +10,8 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -21,6 +23,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,11 +71,9 @@ class ServerDownloadTest {
         String path = exchange.getRequestURI().getPath();
         requests.add(path);
         switch (path.replace("/v1/server.jar", "")) {
-            case "/releases" -> {
-                exchange.getResponseHeaders().add("Location", url("mirror/v1/server.jar"));
-                exchange.sendResponseHeaders(302, -1);
-                exchange.close();
-            }
+            case "/releases" -> redirect(exchange, url("mirror/v1/server.jar"));
+            case "/circular" -> redirect(exchange, path);
+            case "/local" -> redirect(exchange, directory.toUri().toString());
             case "/mirror" -> send(exchange, JAR);
             case "/altered" -> send(exchange, new byte[JAR.length]);
             case "/larger" -> send(exchange, new byte[JAR.length + 1]);
@@ -86,6 +87,13 @@ class ServerDownloadTest {
                 exchange.sendResponseHeaders(404, -1);
                 exchange.close();
             }
+        }
+    }
+
+    private static void redirect(HttpExchange exchange, String location) throws IOException {
+        try (exchange) {
+            exchange.getResponseHeaders().add("Location", location);
+            exchange.sendResponseHeaders(302, -1);
         }
     }
 
@@ -127,6 +135,35 @@ class ServerDownloadTest {
     }
 
     @Test
+    void aMirrorWithAPasswordIsRefusedWithoutShowingIt() {
+        Optional<String> mirror = Optional.of(url("missing").replace("//", "//alice:secret@"));
+
+        assertThatThrownBy(
+                        () -> ServerDownload.of(release, "linux-amd64", mirror).into(directory, notices::add))
+                .hasMessageContaining("POLYQUEUE_DOWNLOAD_URL must not contain a user name or password")
+                .hasMessageNotContainingAny("alice", "secret")
+                .hasNoCause();
+        assertThat(notices).isEmpty();
+    }
+
+    /** The target has no certificate, so the proof is a failed TLS handshake. */
+    @Test
+    void aRedirectToHttpsIsFollowed() throws IOException {
+        try (ServerSocket target = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            site.createContext("/upgraded", exchange -> {
+                redirect(exchange, "https://127.0.0.1:" + target.getLocalPort() + "/v1/server.jar");
+                try (Socket client = target.accept()) {
+                    client.shutdownOutput();
+                    client.getInputStream().readAllBytes();
+                }
+            });
+
+            assertThatThrownBy(() -> fromMirror("upgraded").into(directory, notices::add))
+                    .hasCauseInstanceOf(SSLHandshakeException.class);
+        }
+    }
+
+    @Test
     void twoRunsCanDownloadAtOnce() {
         Phaser inStep = new Phaser(2);
         Runnable run = () -> {
@@ -150,6 +187,8 @@ class ServerDownloadTest {
     @CsvSource({
         "altered, PT60S, PT60S, checksum is not",
         "larger, PT60S, PT60S, larger than 300000 bytes",
+        "circular, PT60S, PT60S, HTTP status 302",
+        "local, PT60S, PT60S, HTTP status 302",
         "missing, PT60S, PT60S, HTTP status 404",
         "silent, PT0.2S, PT60S, timed out",
         "stalled, PT0.2S, PT60S, timed out",

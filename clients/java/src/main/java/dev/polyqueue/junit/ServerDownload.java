@@ -34,6 +34,7 @@ record ServerDownload(String url, long size, String sha256, Duration maxSilence,
 
     private static final Duration MAX_SILENCE = Duration.ofSeconds(60);
     private static final Duration MAX_DURATION = Duration.ofSeconds(900);
+    private static final int MAX_REDIRECTS = 10;
     private static final int PROGRESS_STEPS = 10;
     private static final int BUFFER_SIZE = 1 << 16;
 
@@ -55,6 +56,11 @@ record ServerDownload(String url, long size, String sha256, Duration maxSilence,
         if (jar == null) {
             throw new IllegalStateException(
                     "Polyqueue has no server for " + platform + ". Set POLYQUEUE_IMAGE or POLYQUEUE_URL");
+        }
+        // Notices and errors show the URL. Parsing it would miss a password that contains a slash
+        if (mirror.orElse("").contains("@")) {
+            throw new IllegalStateException(
+                    "POLYQUEUE_DOWNLOAD_URL must not contain a user name or password. Write an @ in its path as %40");
         }
         String base = mirror.orElse(release.getString("url")).replaceFirst("/+$", "");
         return new ServerDownload(
@@ -101,7 +107,7 @@ record ServerDownload(String url, long size, String sha256, Duration maxSilence,
     private void replace(Path jar, Consumer<String> notices) throws IOException {
         Path incomplete = Files.createTempFile(jar.getParent(), "polyqueue-", ".part");
         try {
-            try (InputStream response = open();
+            try (InputStream response = open(URI.create(url), 0);
                     OutputStream file = Files.newOutputStream(incomplete)) {
                 copy(response, file, notices);
             }
@@ -115,16 +121,27 @@ record ServerDownload(String url, long size, String sha256, Duration maxSilence,
     }
 
     /** Avoids HttpClient, which has no timeout for a response that stalls. */
-    private InputStream open() throws IOException {
-        URLConnection connection = URI.create(url).toURL().openConnection();
+    private InputStream open(URI address, int redirects) throws IOException {
+        URLConnection connection = address.toURL().openConnection();
         connection.setConnectTimeout((int) maxSilence.toMillis());
         connection.setReadTimeout((int) maxSilence.toMillis());
-        if (connection instanceof HttpURLConnection http && http.getResponseCode() != HttpURLConnection.HTTP_OK) {
-            int status = http.getResponseCode();
-            http.disconnect();
-            throw new IOException("HTTP status " + status);
+        if (!(connection instanceof HttpURLConnection http)) {
+            return connection.getInputStream();
         }
-        return connection.getInputStream();
+        http.setInstanceFollowRedirects(false); // it would follow neither a 308 nor a redirect from HTTP to HTTPS
+        int status = http.getResponseCode();
+        if (status == HttpURLConnection.HTTP_OK) {
+            return http.getInputStream();
+        }
+        String location = http.getHeaderField("Location");
+        http.disconnect();
+        if (location != null && redirects < MAX_REDIRECTS) {
+            URI target = address.resolve(location);
+            if (target.getScheme().matches("(?i)https?")) {
+                return open(target, redirects + 1);
+            }
+        }
+        throw new IOException("HTTP status " + status);
     }
 
     private void copy(InputStream response, OutputStream file, Consumer<String> notices) throws IOException {
