@@ -74,14 +74,18 @@ publish_the_rest() {
 # first_test <project> <command...>: each project has its own cache and mirror, from which it must have downloaded exactly once
 first_test() {
   (cd "projects/$1" && XDG_CACHE_HOME=$scratch/cache-$1 POLYQUEUE_DOWNLOAD_URL=$url/download/$1 timeout 1200 "${@:2}") 2>&1 |
-    tee -a "$1.output"
+    tee "$1.output"
   [[ $(grep -c "GET /assets/$1/" requests) == 1 ]]
+}
+
+showed_progress() {
   grep -q 'Polyqueue has downloaded 100%' "$1.output"
 }
 
 with_maven() {
   first_test java mvn -B -ntp -Dmaven.repo.local="$scratch/m2" -Drelease.repository="$url/maven" -Drelease.version="$version" \
     -DfailIfNoTests test
+  showed_progress java
 }
 
 with_gradle() {
@@ -92,12 +96,14 @@ with_gradle() {
 with_pytest() {
   python3 -m pip install --no-deps --pre --index-url "$url/pypi" --target "$scratch/site-packages" pytest-polyqueue
   PYTHONPATH=$scratch/site-packages first_test python python3 -m pytest
+  showed_progress python
 }
 
 with_node() {
   npm install --prefix projects/node --no-audit --no-fund
   npm install --prefix projects/node --no-audit --no-fund --save-dev --registry "$url/npm/" polyqueue-test
   first_test node node --test --test-reporter tap first.test.mjs
+  showed_progress node
   grep -qx '# pass 1' node.output
 }
 
