@@ -142,6 +142,20 @@ jobs:
           provenance: mode=max
           sbom: true
           outputs: type=image,name=${{ env.IMAGE }},push-by-digest=true,name-canonical=true,push=true
+      - name: The pushed image becomes healthy, and delivers a message
+        timeout-minutes: 10
+        run: |
+          docker run --detach --name polyqueue --publish 127.0.0.1:9324:9324 "$IMAGE@$DIGEST"
+          trap 'docker logs polyqueue' EXIT
+          state() { docker inspect --format '{{.State.Status}} {{.State.Health.Status}}' polyqueue; }
+          while [[ $(state) == 'running starting' ]]; do sleep 1; done
+          [[ $(state) == 'running healthy' ]] || { echo "::error::The container is $(state)"; exit 1; }
+          url=http://127.0.0.1:9324
+          curl -fsS "$url/?Action=CreateQueue&QueueName=release"
+          curl -fsS "$url/000000000000/release?Action=SendMessage&MessageBody=Hello"
+          curl -fsS "$url/000000000000/release?Action=ReceiveMessage&WaitTimeSeconds=5" | grep '<Body>Hello</Body>'
+        env:
+          DIGEST: ${{ steps.build.outputs.digest }}
       - run: |
           mkdir digests
           touch "digests/${DIGEST#sha256:}"
