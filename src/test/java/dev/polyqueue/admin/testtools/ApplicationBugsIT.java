@@ -138,6 +138,17 @@ class ApplicationBugsIT {
     }
 
     @Test
+    void nothingIsProvedWhileAMessageWaitsForAConsumerThatHasCrashed() {
+        account.send(orders, "order");
+        account.sqs.receiveMessage(request -> request.queueUrl(orders).visibilityTimeout(0));
+
+        assertThat(failure(account.get(noInvoice + "&settle=1500ms"), 409, "StillInFlight"))
+                .contains("received 1 time and never deleted");
+        account.sqs.deleteQueue(request -> request.queueUrl(orders));
+        assertThat(found("exactly=0&settle=50ms")).isEmpty();
+    }
+
+    @Test
     void aBusyAccountFailsOnlyForAMessageThatIsNeverFinished() {
         account.send(orders, "first");
         Message held = account.receive(orders).get(0);

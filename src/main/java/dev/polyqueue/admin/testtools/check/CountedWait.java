@@ -6,11 +6,13 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.account.QuietAccounts;
 import dev.polyqueue.admin.testtools.account.QuietAccounts.Outcome;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
 import java.time.Duration;
@@ -34,6 +36,7 @@ final class CountedWait {
     private final QuietAccounts quiet;
     private final History history;
     private final RequestJournal journal;
+    private final QueueService queues;
     private final TopicService topics;
     private final MessageTexts texts;
     private final Clocks clocks;
@@ -44,6 +47,7 @@ final class CountedWait {
             QuietAccounts quiet,
             History history,
             RequestJournal journal,
+            QueueService queues,
             TopicService topics,
             MessageTexts texts,
             Clocks clocks,
@@ -52,6 +56,7 @@ final class CountedWait {
         this.quiet = quiet;
         this.history = history;
         this.journal = journal;
+        this.queues = queues;
         this.topics = topics;
         this.texts = texts;
         this.clocks = clocks;
@@ -101,9 +106,6 @@ final class CountedWait {
         private final ExpectedCount expected;
         private final IntSupplier count;
 
-        /** The number of the last event before the settling began. */
-        private final long start = history.lastNumber();
-
         Settling(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
             this.accounts = accounts;
             this.expected = expected;
@@ -143,7 +145,7 @@ final class CountedWait {
             return stuck.thenComposeAsync(
                     inFlight -> inFlight > 0
                             ? completedFuture(stillInFlight(inFlight, pending(this::isInFlight)))
-                            : awaitEnd(pending(copy -> isUnfinished(copy, outcome))),
+                            : awaitEnd(pending(copy -> isUnfinished(copy, outcome)), outcome),
                     executor);
         }
 
@@ -151,7 +153,16 @@ final class CountedWait {
             if (copy.source() instanceof InTopic in) {
                 return (outcome != Outcome.QUIET || copy.last().type() == EventType.PUSH_FAILED) && stillExists(in);
             }
-            return outcome == Outcome.BUSY && isBeingProcessed(copy);
+            // A message that is visible again counts too: its consumer may have crashed.
+            return copy.receives() > 0 && copy.source() instanceof InQueue in && stillExists(in);
+        }
+
+        /** The messages of a deleted queue or consumer group end without an event. */
+        private boolean stillExists(InQueue source) {
+            return queues.find(source.queue().key())
+                    .filter(queue -> source.consumerGroups().stream()
+                            .anyMatch(group -> queue.consumerGroup(group.id()).isPresent()))
+                    .isPresent();
         }
 
         /** The pushes of a deleted subscription end without an event. */
@@ -166,14 +177,20 @@ final class CountedWait {
          * Gives messages the settling time to be finished. In a busy account some message or push is always in
          * flight for a moment, and a failed push may soon be retried.
          */
-        private CompletableFuture<Optional<UnfinishedWork>> awaitEnd(List<MessageCopy> copies) {
+        private CompletableFuture<Optional<UnfinishedWork>> awaitEnd(List<MessageCopy> copies, Outcome outcome) {
             return waits.until(
                             accounts,
                             expected.settle(),
                             () -> stillPending(copies).isEmpty() || hasFailed())
-                    .thenApply(hasEnded -> {
+                    .thenCompose(hasEnded -> {
                         List<MessageCopy> left = stillPending(copies);
-                        return left.isEmpty() ? Optional.empty() : stillInFlight(left.size(), left);
+                        if (!left.isEmpty()) {
+                            return completedFuture(stillInFlight(left.size(), left));
+                        }
+                        // What has just ended may have given work to a consumer further on.
+                        return copies.isEmpty() || outcome == Outcome.BUSY
+                                ? completedFuture(Optional.<UnfinishedWork>empty())
+                                : settle().thenApply(again -> Optional.<UnfinishedWork>empty());
                     });
         }
 
@@ -194,11 +211,6 @@ final class CountedWait {
 
         private static Object key(MessageCopy copy) {
             return List.of(copy.source().identity(), copy.arrival());
-        }
-
-        /** Includes a message that is between two deliveries. */
-        private boolean isBeingProcessed(MessageCopy copy) {
-            return isInFlight(copy) || copy.receives() > 0 && copy.last().number() > start;
         }
 
         private boolean isInFlight(MessageCopy copy) {

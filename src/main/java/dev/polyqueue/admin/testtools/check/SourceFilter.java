@@ -58,7 +58,7 @@ record SourceFilter(
 
     /** Whether it selects a phone number in any topic. SNS can publish to that without a subscription. */
     boolean isAboutPhone() {
-        return topic == null && subscription != null && PhoneNumbers.isWellFormed(subscription);
+        return topic == null && subscription != null && PhoneNumbers.isNumber(subscription);
     }
 
     boolean selectsAll() {

@@ -30,7 +30,7 @@ final class RecordedSms implements SmsOutbox {
     /** The estimated size of a listed message without its text and attributes. */
     private static final int ENTRY_BYTES = 512;
 
-    private static final int MAX_CLEARED = 100_000;
+    private static final int MAX_CLEARED = 10_000;
 
     private final History history;
     private final Clocks clocks;

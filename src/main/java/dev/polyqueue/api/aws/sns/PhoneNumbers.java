@@ -7,14 +7,22 @@ public final class PhoneNumbers {
 
     private static final Pattern FORMAT = Pattern.compile("\\+?[0-9]++(?:[-./][0-9]++)*+");
 
+    private static final Pattern LAYOUT = Pattern.compile("[ ()]");
+
     private PhoneNumbers() {}
 
+    /** Whether the text can be the endpoint of a subscription. */
     public static boolean isWellFormed(String text) {
         return FORMAT.matcher(text).matches();
     }
 
+    /** Whether the text is a phone number, if spaces and parentheses are ignored. Publish is not known to refuse them. */
+    public static boolean isNumber(String text) {
+        return isWellFormed(LAYOUT.matcher(text).replaceAll(""));
+    }
+
     /** The digits of a phone number, by which two spellings are compared. Any other text is returned unchanged. */
     public static String normalize(String text) {
-        return isWellFormed(text) ? text.replaceAll("\\D", "") : text;
+        return isNumber(text) ? text.replaceAll("\\D", "") : text;
     }
 }

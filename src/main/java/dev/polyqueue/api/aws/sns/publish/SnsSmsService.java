@@ -36,7 +36,7 @@ class SnsSmsService {
 
     PublishResult publish(String phoneNumber, MessageParameters sent, AwsCaller caller) {
         access.checkTextMessages(caller, caller.account());
-        if (!PhoneNumbers.isWellFormed(phoneNumber)
+        if (!PhoneNumbers.isNumber(phoneNumber)
                 || PhoneNumbers.normalize(phoneNumber).length() > MAX_DIGITS) {
             throw SnsError.PHONE_NUMBER.exception(phoneNumber);
         }

@@ -15,6 +15,7 @@ import dev.polyqueue.api.aws.protocol.QueryStyle;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.TopicArn;
+import dev.polyqueue.api.aws.sns.publish.SmsMessages;
 import dev.polyqueue.api.aws.sns.publish.SmsOutbox;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.api.aws.web.ServiceSignals;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -227,7 +227,7 @@ final class SnsCall extends AwsCall {
             addCorsHeaders(response);
             response.contentType(SigningCertificate.CONTENT_TYPE)
                     .body(certificate.pem().getBytes(StandardCharsets.US_ASCII));
-        } else if (body instanceof JsonNode messages) {
+        } else if (body instanceof SmsMessages messages) {
             addCorsHeaders(response);
             response.contentType(QueryJsonProtocol.CONTENT_TYPE)
                     .body(JsonMapper.shared().writeValueAsBytes(messages));

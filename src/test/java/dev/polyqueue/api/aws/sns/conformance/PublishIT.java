@@ -223,10 +223,12 @@ class PublishIT {
     @Test
     @Contract(value = "4.1", evidence = Evidence.REPORTED)
     void aPhoneNumberGetsAMessageIdIfItIsWellFormed() {
-        assertThat(sns.client
-                        .publish(request -> request.phoneNumber("+15550100").message("Hello"))
-                        .messageId())
-                .matches("[0-9a-f-]{36}");
+        for (String number : List.of("+15550100", "+1 (555) 555-0100")) {
+            assertThat(sns.client
+                            .publish(request -> request.phoneNumber(number).message("Hello"))
+                            .messageId())
+                    .matches("[0-9a-f-]{36}");
+        }
         for (String number : List.of("Ann", "+1234567890123456")) {
             assertInvalid(
                     "PhoneNumber Reason: " + number + " is not valid to publish to",
