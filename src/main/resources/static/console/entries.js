@@ -23,9 +23,9 @@ const EVENTS = {
   purged: ['Purged', 'gone'],
   published: ['Published', 'visible'],
   skipped: ['Skipped', 'gone'],
-  pushed: ['Pushed', 'done'],
-  pushFailed: ['Push failed', 'dead'],
-  pushAbandoned: ['Push abandoned', 'dead'],
+  pushed: ['Delivered', 'done'],
+  pushFailed: ['Attempt failed', 'dead'],
+  pushAbandoned: ['Failed', 'dead'],
   confirmationFailed: ['Confirmation failed', 'dead'],
 };
 
@@ -51,7 +51,7 @@ export function keyOf({ number, event, request, messageId }) {
  * @param {Schemas['EventView']} event
  */
 export function eventName({ type, receiveCount, attempt, reason }) {
-  const [name, state] = type === 'pushed' && reason ? ['Not sent', 'gone'] : EVENTS[type]; // as with SMS and email
+  const [name, state] = EVENTS[type === 'pushed' && reason ? 'skipped' : type]; // SMS and email are never sent
   const times = type === 'received' ? receiveCount : attempt;
   return span({ class: `happening ${state}` }, mark(state), name, times > 1 && span({ class: 'times' }, ` ×${count(times)}`));
 }

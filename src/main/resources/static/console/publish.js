@@ -90,9 +90,16 @@ export class PublishForm extends Component {
 
   outcomes() {
     const { id, events, unknown } = this.state;
+    const link = a({ href: address({ screen: 'tail', filters: { value: id } }) }, code(id));
+    // A duplicate gets the ID of the original, so the other events are those of the original.
+    if (events?.some(({ type }) => type === 'deduplicated')) {
+      return [
+        h2('Deduplicated'),
+        p('No subscription gets this message, because it is a duplicate of ', link, '.')];
+    }
     return [
       h2('Published'),
-      p(unknown ? code(id) : a({ href: address({ screen: 'tail', filters: { value: id } }) }, code(id))),
+      p(unknown ? code(id) : link),
       unknown && p({ class: 'note' }, `Only the counts below show what became of it. ${unknown}`),
       events?.length === 0 && p({ class: 'note' }, 'No subscription has got it so far.'),
       events?.length > 0 && ol({ class: 'life outcomes' }, events.map(event =>

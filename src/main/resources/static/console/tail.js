@@ -292,7 +292,8 @@ export class TailScreen extends Component {
       showsAccount && td({ class: 'owner' }, source.account),
       columnCells(columns, path => fields?.[path], filters.value),
       event
-        ? td({ class: 'body' }, event.type !== 'pushed' && event.reason && span({ class: 'alarm' }, `${event.reason} `), span({ dir: 'auto' }, excerpt(entry.excerpt ?? '', filters.value)))
+        ? td({ class: 'body' }, event.type !== 'pushed' && event.reason && span({ class: 'alarm' }, `${event.reason} `), span({ dir: 'auto' }, excerpt(entry.excerpt ?? '', filters.value)),
+          event.type === 'pushed' && event.reason && span({ class: 'note' }, ` · ${event.reason}`))
         : td({ class: 'result' }, highlighted(result(request), filters.value),
           span({ class: 'note' }, request.outcome === 'failed' && !request.fault && request.errorMessage
             ? [' · ', highlighted(request.errorMessage, filters.value)] : !isEmptyReceive(request) && ` · ${count(request.durationMillis)} ms`),

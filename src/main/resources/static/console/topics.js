@@ -323,7 +323,7 @@ export class TopicScreen extends Component {
   /** @param {Schemas['SubscriptionView']} subscription */
   problem({ failure, failedSecondsAgo, failures, nextAttempt }) {
     return p({ class: 'alarm problem' }, mark('dead'),
-      span(`Failed ${duration(failedSecondsAgo)} ago: ${failure}. `,
+      span(`Attempt failed ${duration(failedSecondsAgo)} ago: ${failure}. `,
         nextAttempt && [`${failures} ${failures === 1 ? 'attempt' : 'attempts'}, next `, when(nextAttempt, `in ${this.clock.until(nextAttempt)}`)]));
   }
 }

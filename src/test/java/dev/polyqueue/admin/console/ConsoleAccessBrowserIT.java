@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
@@ -16,7 +17,7 @@ import org.openqa.selenium.Keys;
 class ConsoleAccessBrowserIT {
 
     @Test
-    void withoutTheTestToolsAnOperatorCanStillChangeQueues() {
+    void withoutTheTestToolsAnOperatorCanStillChangeQueuesAndPublish() {
         try (TestServer server = TestServer.start(TestUsers.keysFile("sqs: open"), "polyqueue.test-tools=false");
                 ConsolePages pages = new ConsolePages(server)) {
             ConsoleClient client = new ConsoleClient(server);
@@ -36,6 +37,19 @@ class ConsoleAccessBrowserIT {
             pages.press("Delete queue");
             pages.see(By.cssSelector("dialog input")).sendKeys("guarded", Keys.ENTER);
             pages.seeText("No queues yet");
+
+            Sns sns = Sns.on(server, client.account);
+            String queue = sns.rawQueue(sns.topic("orders", Map.of()), Map.of());
+            pages.open("topics");
+            pages.see(By.linkText("orders")).click();
+            pages.press("Publish message");
+            pages.fill("Body", "Hello");
+            pages.press("Publish");
+            pages.seeText("Only the counts below show what became of it. The test tools are off");
+            pages.seeTexts(".subscriptions .narrow", "1 delivered" + "0 skipped" + "0 failed");
+            assertThat(pages.texts(".publish a")).as("links to the tail").isEmpty();
+            pages.picture("publish-without-test-tools");
+            assertThat(sns.bodies(queue)).containsExactly("Hello");
 
             pages.open("tail");
             pages.seeText("POLYQUEUE_TEST_TOOLS=true");

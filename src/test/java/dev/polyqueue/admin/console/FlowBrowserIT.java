@@ -237,8 +237,8 @@ class FlowBrowserIT {
 
         pages.open("tail?account=" + client.account);
         pages.seeTexts(".event .where", "+15550100");
-        pages.seeTexts(".event .what", "Not sent");
-        pages.seeTexts(".event .body", "Your code is 4711");
+        pages.seeTexts(".event .what", "Skipped");
+        pages.seeTexts(".event .body", "Your code is 4711 · Polyqueue sends nothing by the protocol sms");
         pages.picture("tail-sms");
     }
 }

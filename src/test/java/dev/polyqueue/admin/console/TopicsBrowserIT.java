@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import software.amazon.awssdk.services.sqs.model.Message;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -58,8 +60,10 @@ class TopicsBrowserIT {
         pages.fill("Body", "Hello");
         pages.fill("Tag", "news");
         pages.press("Publish");
-        pages.seeText("Pushed");
-        pages.seeText("Push failed");
+        await().untilAsserted(() -> assertThat(pages.texts(".publish .happening"))
+                .satisfiesExactlyInAnyOrder(
+                        outcome -> assertThat(outcome).isEqualTo("Delivered"),
+                        outcome -> assertThat(outcome).startsWith("Attempt failed")));
 
         pages.seeText("connection refused");
         pages.picture("topic");
@@ -131,7 +135,7 @@ class TopicsBrowserIT {
         pages.fill("Body", "Hello");
         pages.press("Publish");
         pages.seeText("its filter policy does not match");
-        assertThat(pages.texts(".publish .happening")).containsExactlyInAnyOrder("Pushed", "Skipped", "Push abandoned");
+        assertThat(pages.texts(".publish .happening")).containsExactlyInAnyOrder("Delivered", "Skipped", "Failed");
         pages.picture("publish");
         pages.press("+ Add an attribute");
         pages.fill("Name of attribute 1", "color");
@@ -150,6 +154,42 @@ class TopicsBrowserIT {
             pages.picture("message-of-topic");
             pages.see(By.xpath("//dd/a[.='orders']")).click();
         }
+    }
+
+    @Test
+    void aMessageForAFifoTopicHasAGroupAndADuplicateIsNotShownAsDelivered() {
+        Sns sns = Sns.newAccount();
+        String topic = sns.topic("payments.fifo", Map.of("FifoTopic", "true"));
+        String queue = sns.rawQueue(topic, Map.of("FifoQueue", "true"));
+        pages.open("topics?account=" + sns.account);
+        pages.see(By.linkText("payments.fifo")).click();
+
+        pages.press("Publish message");
+        pages.fill("Body", "First");
+        pages.press("Publish");
+        pages.seeText("MessageGroupId parameter is required");
+        pages.fill("Message group", "customer-7");
+        pages.fill("Deduplication ID", "payment-1");
+        pages.press("Publish");
+        pages.seeTexts(".publish .happening", "Delivered");
+        pages.picture("fifo-publish");
+
+        pages.fill("Body", "Second"); // the form has chosen a new deduplication ID
+        pages.press("Publish");
+        pages.seeTexts(".subscriptions .narrow", "2 delivered" + "0 skipped" + "0 failed");
+
+        pages.fill("Body", "Duplicate");
+        pages.fill("Deduplication ID", "payment-1");
+        pages.press("Publish");
+        pages.seeText("Deduplicated");
+        pages.picture("fifo-duplicate");
+        assertThat(pages.texts(".publish .happening")).isEmpty();
+
+        List<Message> received = sns.receive(queue);
+        assertThat(received).extracting(Message::body).containsExactly("First", "Second");
+        assertThat(received.get(0).attributesAsStrings())
+                .containsEntry("MessageGroupId", "customer-7")
+                .containsEntry("MessageDeduplicationId", "payment-1");
     }
 
     private JsonNode json(String method, String path, String body) {
