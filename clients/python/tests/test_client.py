@@ -41,6 +41,8 @@ def test_every_criterion_selects_events(account):
         assert account.events("payments.fifo", "sent", **criteria) == [second], criteria
     with pytest.raises(TypeError, match="feilds"):
         account.expect("orders", feilds={"id": 42})
+    with pytest.raises(TypeError, match="body must be a string"):
+        account.expect_none("orders", body={"id": 42})
 
 
 def test_checks_can_fail(account, orders):

@@ -83,6 +83,23 @@ class ApplicationBugsIT {
     }
 
     @Test
+    void aTextInTheEnvelopeIsNotInTheMessage() {
+        publish(topicFor("invoices", Map.of()), "color", "String", "red");
+
+        assertThat(found("bodyContains=amount&wait=60s")).hasSize(1);
+        assertThat(missed("bodyContains=news")).contains("has another body");
+        assertThat(found("bodyContains=news&raw=true")).hasSize(1);
+    }
+
+    @Test
+    void theSameJsonWithOtherSpacesIsANearMiss() {
+        account.send(invoices, "{\"amount\": 10}");
+
+        assertThat(failure(account.get(noInvoice + "&allowPending=true&body=" + encode(ORDER)), 409, "NearMiss"))
+                .contains("that JSON, but written differently");
+    }
+
+    @Test
     void anAttributeOfAnotherTypeOrNameIsANearMiss() {
         String topic = topicFor("invoices", Map.of("RawMessageDelivery", "true"));
         publish(topic, "total", "String", "10");

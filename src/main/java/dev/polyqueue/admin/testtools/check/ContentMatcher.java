@@ -26,10 +26,29 @@ record ContentMatcher(boolean isRaw) {
     static final String FIELD = "body.";
     static final String ATTRIBUTE = "attribute.";
 
-    Optional<Difference> body(byte[] body, Predicate<String> test) {
-        List<Content<String>> matches = MessageBodies.contents(body).stream()
-                .filter(layer -> test.test(layer.value()))
-                .toList();
+    Optional<Difference> body(byte[] body, String expected) {
+        JsonNode json = MessageBodies.literal(expected);
+        return compare(MessageBodies.contents(body), expected::equals)
+                .map(difference -> !difference.isOnlyInForm() && json.isContainer() && hasJson(body, json)
+                        ? new Difference("that JSON, but written differently (compare its fields instead)", true)
+                        : difference);
+    }
+
+    private boolean hasJson(byte[] body, JsonNode expected) {
+        return field(body, List.of(), expected).isEmpty();
+    }
+
+    /** Skips the envelopes of topics unless the check is raw: their IDs and signatures contain short texts by chance. */
+    Optional<Difference> bodyContains(byte[] body, String part) {
+        List<Content<String>> layers = MessageBodies.contents(body);
+        List<Wrapper> wrappers = layers.get(layers.size() - 1).wrappers();
+        int first = isRaw ? 0 : Math.max(wrappers.lastIndexOf(Wrapper.SNS), wrappers.lastIndexOf(Wrapper.MNS)) + 1;
+        return compare(layers.subList(first, layers.size()), text -> text.contains(part));
+    }
+
+    private Optional<Difference> compare(List<Content<String>> layers, Predicate<String> test) {
+        List<Content<String>> matches =
+                layers.stream().filter(layer -> test.test(layer.value())).toList();
         if (matches.isEmpty()) {
             return Optional.of(new Difference("another body"));
         }

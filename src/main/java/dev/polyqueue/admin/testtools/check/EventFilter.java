@@ -117,8 +117,8 @@ final class EventFilter {
         Function<MessageEvent, Optional<Difference>> difference = switch (name) {
             case "messageId" -> event -> compareText(name, names.messageId(event), expected);
             case "messageGroup" -> event -> compareText(name, event.message().messageGroup(), expected);
-            case "body" -> inBody(body -> content.body(body, expected::equals));
-            case "bodyContains" -> inBody(body -> content.body(body, text -> text.contains(expected)));
+            case "body" -> inBody(body -> content.body(body, expected));
+            case "bodyContains" -> inBody(body -> content.bodyContains(body, expected));
             default ->
                 throw new InvalidRequestException("There is no parameter " + name + ". Events are selected by queue,"
                         + " consumerGroup, topic, subscription, endpoint, region, type, messageId, messageGroup, body,"

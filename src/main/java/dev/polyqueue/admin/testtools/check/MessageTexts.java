@@ -62,8 +62,8 @@ final class MessageTexts {
                 .toList();
         return queues.isEmpty()
                 ? ""
-                : "\nThe consumer of " + FailureTexts.list(queues) + " got an SNS envelope. It must unwrap the"
-                        + " envelope's Message, or else the subscription needs RawMessageDelivery.";
+                : "\nThe consumer of " + FailureTexts.list(queues) + " got an SNS envelope. That is fine if it"
+                        + " unwraps the envelope's Message. If not, the subscription needs RawMessageDelivery.";
     }
 
     private static boolean isInSnsEnvelope(byte @Nullable [] body) {
