@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.springframework.boot.test.system.CapturedOutput;
 
 /** Keeps {@code mvn verify} quick and free of skipped tests, by following the calls of each test that is not {@link Slow}. */
 class TestTiersTest {
@@ -58,6 +60,19 @@ class TestTiersTest {
 
         assertThat(violations)
                 .withFailMessage("Use a SharedServer, or mark these with @Slow:%n%s", String.join("\n", violations))
+                .isEmpty();
+    }
+
+    /** A second capture takes the output away from the first. */
+    @Test
+    void testsThatCaptureOutputTakeTurns() {
+        assertThat(TESTS.stream()
+                        .flatMap(type -> type.getMethods().stream())
+                        .filter(method -> method.getRawParameterTypes().stream()
+                                .anyMatch(type -> type.isEquivalentTo(CapturedOutput.class)))
+                        .filter(method -> !method.isAnnotatedWith(ResourceLock.class)
+                                && !method.getOwner().isAnnotatedWith(ResourceLock.class)))
+                .as("Tests that lack @ResourceLock(Resources.SYSTEM_OUT)")
                 .isEmpty();
     }
 

@@ -22,13 +22,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Logins with passwords and with OpenID Connect, over HTTP and in a browser. */
-@ExtendWith(OutputCaptureExtension.class)
 @Slow
 class LoginIT {
 
@@ -201,6 +202,8 @@ class LoginIT {
     }
 
     @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
     void changesExportsAndLoginsAreLoggedWithoutMessagesAndPasswords(CapturedOutput log) {
         String queue = QUEUES + "/audited";
         String account = "account=000000000000";
@@ -303,6 +306,8 @@ class LoginIT {
 
     /** Otherwise an attacker could log a victim in under the attacker's name. */
     @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
     void aCallbackCountsOnlyInTheBrowserThatBeganTheLogin(CapturedOutput log) {
         Response redirect = send(get("/console/login/oauth2/authorization/sso"));
         RawRequest callback = get("/console/login/oauth2/code/sso?code=invented&"
