@@ -475,7 +475,7 @@ def _event_query(
 ) -> Json:
     for name, text in (("body", body), ("body_contains", body_contains)):
         if text is not None and not isinstance(text, str):  # its repr would match nothing, so expect_none would pass
-            raise TypeError(f"{name} must be a string, not {type(text).__name__}. To compare JSON values, use fields")
+            raise TypeError(f"{name} must be a string, not {text.__class__.__name__}. To compare JSON values, use fields")
     return {
         "queue": queue,
         "topic": topic,
