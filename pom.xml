@@ -29,6 +29,9 @@
     <aws.sdk.version>2.57.8</aws.sdk.version>
     <aws.sdk.v1.json.version>1.12.780</aws.sdk.v1.json.version>
     <aws.sdk.v1.query.version>1.12.500</aws.sdk.v1.query.version>
+    <aws.lambda.core.version>1.4.0</aws.lambda.core.version>
+    <aws.lambda.events.version>3.16.1</aws.lambda.events.version>
+    <aws.lambda.serialization.version>1.4.1</aws.lambda.serialization.version>
     <oci.sdk.version>3.77.2</oci.sdk.version>
     <oci.sdk.bundle.version>3.86.1</oci.sdk.bundle.version>
     <mns.sdk.version>2.0.0</mns.sdk.version>
@@ -425,6 +428,31 @@
           <groupId>software.amazon.awssdk</groupId>
           <artifactId>sts</artifactId>
           <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>lambda</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- what Lambda functions in Java are written with -->
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>aws-lambda-java-core</artifactId>
+          <version>${aws.lambda.core.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>aws-lambda-java-events</artifactId>
+          <version>${aws.lambda.events.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>aws-lambda-java-serialization</artifactId>
+          <version>${aws.lambda.serialization.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
