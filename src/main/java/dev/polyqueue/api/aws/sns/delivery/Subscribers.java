@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sns.delivery;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.polyqueue.api.aws.sns.filter.FilterDeadline;
+import dev.polyqueue.api.aws.filter.FilterDeadline;
 import dev.polyqueue.api.aws.sns.filter.FilterInput;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicy;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;

@@ -1,12 +1,11 @@
 package dev.polyqueue.api.aws.sns.filter;
 
 import dev.polyqueue.api.aws.Limits;
+import dev.polyqueue.api.aws.filter.EventPattern;
+import dev.polyqueue.api.aws.filter.FilterDeadline;
+import dev.polyqueue.api.aws.filter.InvalidPatternException;
 import dev.polyqueue.api.aws.sns.JsonAttribute;
 import dev.polyqueue.api.aws.sns.SnsError;
-import dev.polyqueue.api.aws.sns.filter.Clause.Key;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -14,36 +13,26 @@ import tools.jackson.databind.JsonNode;
  */
 public final class FilterPolicy {
 
-    static final int MAX_COMPLEXITY = 150;
-
+    private static final int MAX_COMPLEXITY = 150;
     private static final int MAX_BYTES = 256 * 1024;
     private static final int MAX_KEYS = 5;
     private static final int MAX_WILDCARD_POINTS = 100;
-    private static final int MAX_EXPLAINED_ALTERNATIVES = 3;
 
     private final FilterPolicyScope scope;
-    private final List<Alternative> alternatives;
+    private final EventPattern pattern;
 
-    private FilterPolicy(FilterPolicyScope scope, List<Alternative> alternatives) {
+    private FilterPolicy(FilterPolicyScope scope, EventPattern pattern) {
         this.scope = scope;
-        this.alternatives = alternatives;
+        this.pattern = pattern;
     }
 
     /** @throws dev.polyqueue.api.aws.sns.InvalidAttributeException with the texts of contract section 6.2 */
     public static FilterPolicy parse(String text, FilterPolicyScope scope) {
-        Clause policy = Clause.parse(document(text));
-        if (scope == FilterPolicyScope.MESSAGE_ATTRIBUTES
-                && policy.keys().anyMatch(key -> key.names().size() > 1)) {
-            throw SnsError.invalidAttribute(
-                    "Filter policy scope MessageAttributes does not support nested filter policy");
+        try {
+            return new FilterPolicy(scope, EventPattern.compile(document(text), size -> checkLimits(size, scope)));
+        } catch (InvalidPatternException e) {
+            throw invalid(e.reason());
         }
-        checkLimits(policy);
-        policy.keys().forEach(key -> key.conditions().compile());
-        return new FilterPolicy(
-                scope,
-                policy.alternatives().stream()
-                        .map(keys -> new Alternative(keys.values()))
-                        .toList());
     }
 
     /**
@@ -60,15 +49,9 @@ public final class FilterPolicy {
 
     /** @throws FilterDeadline.ExceededException if the time is up */
     public boolean matches(FilterInput message, FilterDeadline deadline) {
-        Optional<Element> document = message.document(scope);
-        if (document.isPresent()) {
-            for (Alternative alternative : alternatives) {
-                if (alternative.matches(document.get(), deadline)) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return message.document(scope)
+                .filter(document -> pattern.matches(document, deadline))
+                .isPresent();
     }
 
     /**
@@ -80,37 +63,24 @@ public final class FilterPolicy {
     public String explainMismatch(FilterInput message, FilterDeadline deadline) {
         boolean body = scope == FilterPolicyScope.MESSAGE_BODY;
         return message.document(scope)
-                .map(document -> alternatives.stream()
-                        .map(alternative -> alternative.explainMismatch(document, scope, deadline))
-                        .distinct()
-                        .limit(MAX_EXPLAINED_ALTERNATIVES)
-                        .collect(Collectors.joining("; ")))
+                .map(document -> pattern.explainMismatch(document, body, deadline))
                 .orElse(body ? "the message is not a JSON object" : "the message has no attributes");
     }
 
-    private static void checkLimits(Clause policy) {
-        if (policy.keyCount() > MAX_KEYS) {
+    private static void checkLimits(EventPattern.Size size, FilterPolicyScope scope) {
+        if (scope == FilterPolicyScope.MESSAGE_ATTRIBUTES && size.isNested()) {
+            throw SnsError.invalidAttribute(
+                    "Filter policy scope MessageAttributes does not support nested filter policy");
+        }
+        if (size.keys() > MAX_KEYS) {
             throw invalid("Filter policy can not have more than " + MAX_KEYS + " keys");
         }
-        // a dot counts as nesting, and matching recurses once for each level
-        if (policy.complexity() > MAX_COMPLEXITY
-                || policy.keys().anyMatch(key -> key.steps().size() > MAX_COMPLEXITY)) {
-            throw tooComplex();
-        }
-        if (policy.keys()
-                        .map(Key::conditions)
-                        .mapToLong(Conditions::wildcardPoints)
-                        .sum()
-                > MAX_WILDCARD_POINTS) {
-            throw tooComplex();
+        if (size.complexity() > MAX_COMPLEXITY || size.wildcardPoints() > MAX_WILDCARD_POINTS) {
+            throw InvalidPatternException.tooComplex();
         }
     }
 
-    static RuntimeException tooComplex() {
-        return invalid("Filter policy is too complex");
-    }
-
-    static RuntimeException invalid(String reason) {
+    private static RuntimeException invalid(String reason) {
         return SnsError.invalidAttribute("FilterPolicy: " + reason);
     }
 }

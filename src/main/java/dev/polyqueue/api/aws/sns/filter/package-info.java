@@ -1,8 +1,4 @@
-/**
- * Subscription filter policies (contract section 6). AWS's Event Ruler library validates each key's conditions and
- * matches single values. It never sees a whole document, because its running time grows with the product of the array
- * lengths.
- */
+/** Subscription filter policies: their scopes and limits (contract section 6). */
 @NullMarked
 package dev.polyqueue.api.aws.sns.filter;
 

@@ -4,10 +4,10 @@ import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsErrorShape;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
+import dev.polyqueue.api.aws.filter.FilterDeadline;
 import dev.polyqueue.api.aws.protocol.ErrorResponse;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.SnsErrorShape;
-import dev.polyqueue.api.aws.sns.filter.FilterDeadline;
 import dev.polyqueue.api.aws.web.BodyTooLongException;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
@@ -44,7 +44,7 @@ class SnsExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<ErrorResponse> filtersTooSlow(FilterDeadline.ExceededException exceeded) {
-        return refused(SnsError.RATE_EXCEEDED.exception(String.valueOf(exceeded.getMessage())));
+        return refused(SnsError.RATE_EXCEEDED.exception("The filter policies of the topic " + exceeded.getMessage()));
     }
 
     /** The engine cancels a call whose client has disconnected, so nobody will read that response. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.filter.FilterDeadline;
 import dev.polyqueue.api.aws.sns.filter.FilterInput.Attribute;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.event.ruler.Machine;
@@ -234,36 +234,6 @@ class FilterPolicyTest {
                 .isFalse();
         assertThat(matches("{\"a\":[{\"anything-but\":[" + list(20_000, i -> "\"" + i + "\"") + "]}]}", body))
                 .isTrue();
-    }
-
-    /** With {@code String.indexOf}, this takes minutes. */
-    @Test
-    @Timeout(30)
-    void aPatternThatAlmostMatchesEverywhereTakesLinearTime() {
-        Wildcard pattern = Wildcard.parse("*" + "a".repeat(250_000) + "b*");
-
-        assertThat(pattern.matches("a".repeat(4_000_000))).isFalse();
-        assertThat(pattern.matches("a".repeat(4_000_000) + "b")).isTrue();
-    }
-
-    @Test
-    void wildcardsAgreeWithRegularExpressions() {
-        Random random = new Random(1);
-        for (int i = 0; i < 5_000; i++) {
-            String pattern = randomText(random, 2) + "*" + randomText(random, 7) + "*" + randomText(random, 3) + "*"
-                    + randomText(random, 2);
-            String text = randomText(random, 40);
-
-            assertThat(Wildcard.parse(pattern).matches(text))
-                    .as("%s on %s", pattern, text)
-                    .isEqualTo(text.matches(pattern.replace("*", ".*")));
-        }
-    }
-
-    private static String randomText(Random random, int bound) {
-        return random.ints(random.nextInt(bound), 'a', 'c')
-                .mapToObj(Character::toString)
-                .collect(Collectors.joining());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sns.filter;
+package dev.polyqueue.api.aws.filter;
 
 /**
  * Whether and how a part of a document matches. One item of an array is enough for a value to match, but a key is

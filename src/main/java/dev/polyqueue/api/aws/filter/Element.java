@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sns.filter;
+package dev.polyqueue.api.aws.filter;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,10 +15,10 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Everything that a document has under one key (contract section 6.1). Arrays within arrays are flattened, and a dot in
- * a name counts as nesting, so one key can have values, members and array items at once.
+ * Everything that a document has under one key (SNS contract section 6.1). Arrays within arrays are flattened, and a
+ * dot in a name counts as nesting, so one key can have values, members and array items at once.
  */
-final class Element {
+public final class Element {
 
     static final Element ABSENT = new Element(Set.of(), List.of(), List.of());
 
@@ -39,21 +39,36 @@ final class Element {
         this.items = items;
     }
 
-    /** Parses a message body; empty if it is not a JSON object. */
-    static Optional<Element> ofBody(String text) {
+    /** Parses a document; empty if it is not a JSON object. */
+    public static Optional<Element> parseObject(String text) {
         return parse(text, JsonToken.START_OBJECT);
     }
 
-    /** Turns message attributes into a document; empty if there are none. */
-    static Optional<Element> ofAttributes(List<FilterInput.Attribute> attributes) {
-        List<Member> members = new ArrayList<>();
-        for (FilterInput.Attribute attribute : attributes) {
-            String value = attribute.stringValue();
-            if (value != null) {
-                members.add(new Member(attribute.name(), ofAttribute(attribute.dataType(), value)));
-            }
-        }
-        return attributes.isEmpty() ? Optional.empty() : Optional.of(object(members));
+    /** Empty if the text is not a JSON array. */
+    public static Optional<Element> parseArray(String text) {
+        return parse(text, JsonToken.START_ARRAY);
+    }
+
+    public static Element ofString(String value) {
+        return scalar(quoted(value));
+    }
+
+    /** @param value as in JSON */
+    public static Element ofNumber(String value) {
+        return scalar(value);
+    }
+
+    public static Element ofMembers(Map<String, Element> members) {
+        return object(members.entrySet().stream()
+                .map(member -> new Member(member.getKey(), member.getValue()))
+                .toList());
+    }
+
+    /** A copy of this object in which a member has another value. */
+    public Element with(String name, Element value) {
+        return object(members.stream()
+                .map(member -> member.name().equals(name) ? new Member(name, value) : member)
+                .toList());
     }
 
     /**
@@ -110,13 +125,6 @@ final class Element {
             merged.items.addAll(element.items);
         }
         return merged;
-    }
-
-    private static Element ofAttribute(String dataType, String value) {
-        if (dataType.equals("String.Array")) {
-            return parse(value, JsonToken.START_ARRAY).orElseGet(() -> scalar(quoted(value)));
-        }
-        return scalar(dataType.startsWith("Number") ? value : quoted(value));
     }
 
     private static Optional<Element> parse(String text, JsonToken start) {

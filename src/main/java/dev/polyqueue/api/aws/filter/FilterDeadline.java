@@ -1,20 +1,21 @@
-package dev.polyqueue.api.aws.sns.filter;
+package dev.polyqueue.api.aws.filter;
 
 import java.time.Duration;
 
 /**
- * Limits how long filter policies may take for one request. Even within the limits of SNS, matching every
- * subscription's conditions against every value of a message can take hours (contract section 6.3). Not thread-safe.
+ * Limits how long filter policies may take for one request, or patterns for one message. Even within the limits of
+ * SNS, matching every subscription's conditions against every value of a message can take hours (SNS contract section
+ * 6.3). Not thread-safe.
  */
 public final class FilterDeadline {
 
-    /** The time is up, and it is unknown whether the policy matches. */
+    /** The time is up, and it is unknown whether the pattern matches. The message lacks its subject. */
     public static final class ExceededException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
         private ExceededException(Duration timeout) {
-            super("The filter policies of the topic took more than " + timeout.toMillis() + " ms");
+            super("took more than " + timeout.toMillis() + " ms");
         }
     }
 

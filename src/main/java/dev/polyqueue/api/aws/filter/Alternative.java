@@ -1,6 +1,6 @@
-package dev.polyqueue.api.aws.sns.filter;
+package dev.polyqueue.api.aws.filter;
 
-import dev.polyqueue.api.aws.sns.filter.Clause.Key;
+import dev.polyqueue.api.aws.filter.Clause.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -42,8 +42,7 @@ final class Alternative {
     }
 
     /** Explains why a document does not match. */
-    String explainMismatch(Element document, FilterPolicyScope scope, FilterDeadline deadline) {
-        boolean isBody = scope == FilterPolicyScope.MESSAGE_BODY;
+    String explainMismatch(Element document, boolean isBody, FilterDeadline deadline) {
         for (Key key : keys) {
             deadline.check();
             Set<String> values = valuesAt(document, key.steps());

@@ -1,6 +1,4 @@
-package dev.polyqueue.api.aws.sns.filter;
-
-import static dev.polyqueue.api.aws.sns.filter.FilterPolicy.invalid;
+package dev.polyqueue.api.aws.filter;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,7 +12,7 @@ import software.amazon.event.ruler.JsonRuleCompiler;
 import software.amazon.event.ruler.Machine;
 import tools.jackson.databind.JsonNode;
 
-/** The conditions of one key of a policy, of which one must hold (contract sections 6.1, 6.2). */
+/** The conditions of one key of a policy, of which one must hold (SNS contract sections 6.1, 6.2). */
 final class Conditions {
 
     private static final String EXISTS = "exists";
@@ -31,12 +29,12 @@ final class Conditions {
     /** The compiled matcher. It can be large, so it is built only after the limits have been checked. */
     private final SingletonSupplier<Predicate<String>> accepts;
 
-    /** @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if a condition is malformed */
+    /** @throws InvalidPatternException if a condition is malformed */
     Conditions(JsonNode array) {
         array.forEach(Conditions::refuseEventBridgeOperators);
         String problem = JsonRuleCompiler.check(rule(array.toString()));
         if (problem != null) {
-            throw invalid(problem.replaceFirst("(?s)\n at \\[Source.*", ""));
+            throw new InvalidPatternException(problem.replaceFirst("(?s)\n at \\[Source.*", ""));
         }
         this.array = array;
         this.acceptsAbsence = array.valueStream()
@@ -79,7 +77,7 @@ final class Conditions {
         return array.size();
     }
 
-    /** @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if a pattern has too many wildcards */
+    /** @throws InvalidPatternException if a pattern has too many wildcards */
     long wildcardPoints() {
         long points = 0;
         int patterns = 0;
@@ -90,7 +88,8 @@ final class Conditions {
             if (pattern.isString()) {
                 int wildcards = Wildcard.parse(pattern.stringValue()).wildcards();
                 if (wildcards > MAX_WILDCARDS) {
-                    throw invalid("A wildcard pattern can not have more than " + MAX_WILDCARDS + " wildcards");
+                    throw new InvalidPatternException(
+                            "A wildcard pattern can not have more than " + MAX_WILDCARDS + " wildcards");
                 }
                 points += wildcards <= 1 || condition.has(ANYTHING_BUT) ? Math.min(wildcards, 1) : 3L * wildcards;
                 patterns++;
@@ -156,7 +155,7 @@ final class Conditions {
         try {
             machine.addRule(FIELD, rule(conditions.toString()));
         } catch (IOException | RuntimeException e) {
-            throw invalid(String.valueOf(e.getMessage()));
+            throw new InvalidPatternException(String.valueOf(e.getMessage()));
         }
         return value -> !machine.rulesForEvent(new String[] {FIELD, value}).isEmpty();
     }
@@ -165,15 +164,15 @@ final class Conditions {
         return "{\"" + FIELD + "\":" + conditions + "}";
     }
 
-    /** Refuses the operators that Event Ruler supports for EventBridge but SNS lacks (contract section 6.3). */
+    /** Refuses the operators that Event Ruler supports for EventBridge but SNS lacks (SNS contract section 6.3). */
     private static void refuseEventBridgeOperators(JsonNode condition) {
         if (condition.has("exactly")) {
-            throw invalid("Unrecognized match type exactly");
+            throw new InvalidPatternException("Unrecognized match type exactly");
         }
         requireStrings(condition);
         JsonNode negated = condition.path(ANYTHING_BUT);
         if (negated.has("equals-ignore-case")) {
-            throw invalid("Unsupported anything-but pattern: equals-ignore-case");
+            throw new InvalidPatternException("Unsupported anything-but pattern: equals-ignore-case");
         }
         requireStrings(negated);
     }
@@ -182,7 +181,7 @@ final class Conditions {
         for (Map.Entry<String, JsonNode> operator : condition.properties()) {
             if (Set.of("prefix", "suffix", WILDCARD).contains(operator.getKey())
                     && !operator.getValue().isString()) {
-                throw invalid(operator.getKey() + " match pattern must be a string");
+                throw new InvalidPatternException(operator.getKey() + " match pattern must be a string");
             }
         }
     }

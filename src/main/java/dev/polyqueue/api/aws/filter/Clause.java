@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sns.filter;
+package dev.polyqueue.api.aws.filter;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,7 +9,7 @@ import java.util.function.LongBinaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** A part of a policy as it was written, with the measures that the limits apply to (contract section 6.2). */
+/** A part of a policy as it was written, with the measures that the limits apply to (SNS contract section 6.2). */
 sealed interface Clause {
 
     /** Far above every limit, and small enough for the product of two measures not to overflow. */
@@ -20,29 +20,31 @@ sealed interface Clause {
 
     long complexity();
 
+    /** The number of {@link #alternatives()}, which may be too many to list. */
+    long alternativeCount();
+
     Stream<Key> keys();
 
-    /** The alternative ways to match, each a map from path to key. There are at most {@link #complexity()} of them. */
+    /** The alternative ways to match, each a map from path to key. */
     List<Map<String, Key>> alternatives();
 
-    /** @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if the syntax is wrong */
+    /** @throws InvalidPatternException if the syntax is wrong */
     static Clause parse(JsonNode policy) {
         if (!policy.isObject()) {
-            throw FilterPolicy.invalid("Filter is not an object");
+            throw new InvalidPatternException("Filter is not an object");
         }
         return parse(policy, List.of(), 1);
     }
 
     /**
-     * @param level the object's nesting depth. Each level adds to the complexity, so that limit also bounds the
-     *     recursion
+     * @param level the object's nesting depth
      */
     private static Clause parse(JsonNode object, List<String> parents, int level) {
-        if (level > FilterPolicy.MAX_COMPLEXITY) {
-            throw FilterPolicy.tooComplex();
+        if (level > EventPattern.MAX_DEPTH) {
+            throw InvalidPatternException.tooComplex();
         }
         if (object.isEmpty()) {
-            throw FilterPolicy.invalid("Empty objects are not allowed");
+            throw new InvalidPatternException("Empty objects are not allowed");
         }
         List<Clause> clauses = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member : object.properties()) {
@@ -58,7 +60,7 @@ sealed interface Clause {
             } else if (value.isArray()) {
                 clauses.add(new Key(names, new Conditions(value)));
             } else {
-                throw FilterPolicy.invalid("\"" + member.getKey() + "\" must be an object or an array");
+                throw new InvalidPatternException("\"" + member.getKey() + "\" must be an object or an array");
             }
         }
         return new AllOf(clauses);
@@ -92,6 +94,11 @@ sealed interface Clause {
         }
 
         @Override
+        public long alternativeCount() {
+            return 1;
+        }
+
+        @Override
         public Stream<Key> keys() {
             return Stream.of(this);
         }
@@ -113,6 +120,11 @@ sealed interface Clause {
         @Override
         public long complexity() {
             return bounded(clauses.stream().map(Clause::complexity), (a, b) -> a * b);
+        }
+
+        @Override
+        public long alternativeCount() {
+            return bounded(clauses.stream().map(Clause::alternativeCount), (a, b) -> a * b);
         }
 
         @Override
@@ -162,6 +174,11 @@ sealed interface Clause {
         @Override
         public long complexity() {
             return bounded(branches.stream().map(Clause::complexity), Long::sum);
+        }
+
+        @Override
+        public long alternativeCount() {
+            return bounded(branches.stream().map(Clause::alternativeCount), Long::sum);
         }
 
         @Override

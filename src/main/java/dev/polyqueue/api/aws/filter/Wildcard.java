@@ -1,4 +1,4 @@
-package dev.polyqueue.api.aws.sns.filter;
+package dev.polyqueue.api.aws.filter;
 
 import java.util.ArrayList;
 import java.util.List;
