@@ -54,6 +54,7 @@ class ArchitectureTest {
 
     private static final String SQS = "dev.polyqueue.api.aws.sqs..";
     private static final String SNS = "dev.polyqueue.api.aws.sns..";
+    private static final String LAMBDA = "dev.polyqueue.api.aws.lambda..";
 
     /** From the bottom up. A package belongs to the first layer that matches it. */
     private static final List<String> LAYERS = List.of(
@@ -168,16 +169,24 @@ class ArchitectureTest {
             slices().matching("dev.polyqueue.api.(aws|oci|mns)..").should().notDependOnEachOther();
 
     @ArchTest
-    static final ArchRule SHARED_AWS_CODE_DOES_NOT_DEPEND_ON_SQS_OR_SNS = noClasses()
-            .that(resideInAPackage("dev.polyqueue.api.aws..").and(resideOutsideOfPackages(SQS, SNS)))
+    static final ArchRule SHARED_AWS_CODE_DOES_NOT_DEPEND_ON_A_SERVICE = noClasses()
+            .that(resideInAPackage("dev.polyqueue.api.aws..").and(resideOutsideOfPackages(SQS, SNS, LAMBDA)))
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(SQS, SNS);
+            .resideInAnyPackage(SQS, SNS, LAMBDA);
 
     @ArchTest
-    static final ArchRule SQS_DOES_NOT_DEPEND_ON_SNS = noClasses()
+    static final ArchRule SQS_DOES_NOT_DEPEND_ON_SNS_OR_LAMBDA = noClasses()
             .that()
             .resideInAPackage(SQS)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(SNS, LAMBDA);
+
+    @ArchTest
+    static final ArchRule LAMBDA_DOES_NOT_DEPEND_ON_SNS = noClasses()
+            .that()
+            .resideInAPackage(LAMBDA)
             .should()
             .dependOnClassesThat()
             .resideInAPackage(SNS);

@@ -44,6 +44,9 @@ public class QueueService {
     private final List<QueueListener> listeners;
     private final Wakeups wakeups;
 
+    /** Whether a listener has failed in the latest {@link #refresh()}, so that the next one must call them again. */
+    private boolean listenersAreBehind;
+
     QueueService(
             QueueRepository repository,
             QueueMessageRepository messages,
@@ -310,8 +313,11 @@ public class QueueService {
     /** Picks up changes made by other servers. */
     @Scheduled(fixedDelay = 500)
     public synchronized void refresh() {
-        if (cache.refresh()) {
+        boolean changed = cache.refresh();
+        if (changed || listenersAreBehind) {
+            listenersAreBehind = true;
             listeners.forEach(QueueListener::someChanged);
+            listenersAreBehind = false;
         }
     }
 }

@@ -28,7 +28,7 @@ import org.springframework.stereotype.Repository;
 /**
  * Deletes, snapshots and restores everything that an account owns. Uses SQL because it copies rows in bulk.
  *
- * <p>A snapshot has two parts. The queue and topic definitions are JSON in a row of {@code snapshot}. The messages are
+ * <p>A snapshot has two parts. The definitions of queues, topics, functions and mappings are JSON in a row of {@code snapshot}. The messages are
  * copied within the message tables, into consumer groups that no queue uses.
  *
  * <p>After a purge or a restore, the caller must activate the changed queues.
@@ -46,6 +46,7 @@ class AccountRepository {
             UNION SELECT account FROM work_request UNION SELECT account FROM account_attributes
             UNION SELECT account FROM snapshot UNION SELECT account FROM account_clock
             UNION SELECT account FROM test_account
+            UNION SELECT account FROM remote_function UNION SELECT account FROM event_source_mapping
             """;
 
     private static final String DELETE_MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
@@ -101,6 +102,12 @@ class AccountRepository {
             DELETE FROM account_attributes WHERE account = :account
             """;
 
+    /** Deletes the mappings and functions that tests have attached, or else all the others. */
+    private static final String DELETE_FUNCTIONS = """
+            DELETE FROM event_source_mapping WHERE account = :account AND attached = :attached;
+            DELETE FROM remote_function WHERE account = :account AND attached = :attached
+            """;
+
     private static final String FIFO_TOPICS =
             "SELECT id FROM topic WHERE account = :account AND deduplication_scope IS NOT NULL ORDER BY id";
 
@@ -110,7 +117,7 @@ class AccountRepository {
      * {@code source} records the original ID. The message count is set after the messages have been copied.
      */
     private static final String INSERT_SNAPSHOT = """
-            INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, messages)
+            INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, functions, mappings, messages)
             SELECT :account, :name, :now, :usedAt,
               (SELECT coalesce(jsonb_agg(to_jsonb(queue) || jsonb_build_object('consumer_groups', (
                  SELECT jsonb_agg(to_jsonb(consumer_group)
@@ -121,7 +128,12 @@ class AccountRepository {
                  SELECT coalesce(jsonb_agg(to_jsonb(subscription)), '[]')
                  FROM subscription WHERE topic_id = topic.id),
                  'deduplication_ids', jsonb_object(:fifoTopicId::text[], :deduplicationIds::text[]) -> topic.id::text)), '[]')
-               FROM topic WHERE account = :account), 0 AS messages
+               FROM topic WHERE account = :account),
+              (SELECT coalesce(jsonb_agg(to_jsonb(remote_function)), '[]')
+               FROM remote_function WHERE account = :account AND NOT attached),
+              (SELECT coalesce(jsonb_agg(to_jsonb(event_source_mapping)), '[]')
+               FROM event_source_mapping WHERE account = :account AND NOT attached),
+              0 AS messages
             """;
 
     /** Pairs each of the account's consumer groups with the snapshot's consumer group that gets its copies. */
@@ -234,6 +246,16 @@ class AccountRepository {
             JOIN topic ON topic.provider = kept_topic.provider AND topic.account = kept_topic.account
               AND topic.region = kept_topic.region AND topic.name = kept_topic.name
             CROSS JOIN LATERAL jsonb_populate_recordset(NULL::subscription, definition.topic -> 'subscriptions') AS kept
+            WHERE snapshot.account = :account AND snapshot.name = :name
+            """;
+
+    /** Recreates the snapshot's mappings, under their old IDs, and its functions. */
+    private static final String RESTORE_FUNCTIONS = """
+            INSERT INTO event_source_mapping SELECT kept.* FROM snapshot
+            CROSS JOIN LATERAL jsonb_populate_recordset(NULL::event_source_mapping, snapshot.mappings) AS kept
+            WHERE snapshot.account = :account AND snapshot.name = :name;
+            INSERT INTO remote_function SELECT kept.* FROM snapshot
+            CROSS JOIN LATERAL jsonb_populate_recordset(NULL::remote_function, snapshot.functions) AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
             """;
 
@@ -409,18 +431,20 @@ class AccountRepository {
         this.clocks = clocks;
     }
 
-    /** Deletes an account's queues, topics, tasks, snapshots, work requests and attributes. */
+    /** Deletes an account's queues, topics, functions, mappings, tasks, snapshots, work requests and attributes. */
     void delete(String account) {
         long since = clocks.service().now();
         discardPushes(account);
         deleteAllButQueues(account, since);
         ids(jdbc.sql(DELETE_QUEUES).param("account", account)).forEach(active::deactivate);
+        deleteFunctions(account, true);
+        deleteFunctions(account, false);
         jdbc.sql(DELETE_REST).param("account", account).update();
         remove(account, null, Long.MAX_VALUE, since);
     }
 
     /**
-     * Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account. Returns the IDs of its
+     * Deletes all messages, deduplication IDs, pushes, tasks and snapshots of an account, and the functions that tests have attached. Returns the IDs of its
      * queues.
      */
     Set<Long> purge(String account) {
@@ -431,8 +455,16 @@ class AccountRepository {
         jdbc.sql(PURGE).param("account", account).param("since", since).update();
         Set<Long> queueIds = ids(jdbc.sql(RAISE_VERSIONS).param("account", account));
         discardPushes(account);
+        deleteFunctions(account, true);
         remove(account, null, Long.MAX_VALUE, since);
         return queueIds;
+    }
+
+    private void deleteFunctions(String account, boolean attached) {
+        jdbc.sql(DELETE_FUNCTIONS)
+                .param("account", account)
+                .param("attached", attached)
+                .update();
     }
 
     /** Deletes the pending pushes and the deduplication IDs of an account's topics. */
@@ -487,7 +519,7 @@ class AccountRepository {
     }
 
     /**
-     * Replaces an account's queues and topics with those of a snapshot. Delays, timeouts and retention periods resume
+     * Replaces an account's queues, topics, functions and mappings with those of a snapshot. Those that a test has attached stay as they are. Delays, timeouts and retention periods resume
      * with the time that they had left when the snapshot was taken.
      *
      * @param now the account's time, in epoch milliseconds
@@ -507,6 +539,8 @@ class AccountRepository {
         Set<Long> queueIds = ids(key.on(jdbc, RESTORE_QUEUES));
         key.on(jdbc, RESTORE_TOPICS).update();
         key.on(jdbc, RESTORE_SUBSCRIPTIONS).param("shift", shift).update();
+        deleteFunctions(key.account(), false);
+        key.on(jdbc, RESTORE_FUNCTIONS).update();
         copy(copies(key.on(jdbc, RESTORE_GROUPS)), shift, shift - SNAPSHOT_EXPIRY_OFFSET);
         key.on(jdbc, KEPT_DEDUPLICATION_IDS)
                 .query((row, n) -> Map.entry(row.getLong("id"), row.getString("deduplication_ids")))

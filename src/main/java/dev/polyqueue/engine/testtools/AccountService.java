@@ -19,7 +19,8 @@ import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Deletes, snapshots and restores everything that an account owns. On this server a change takes effect at the commit:
- * waiting receives continue on the new consumer groups, or fail if their queue is gone.
+ * waiting receives continue on the new consumer groups, or fail if their queue is gone. Functions and mappings follow at
+ * the next {@link dev.polyqueue.engine.function.FunctionRegistry#refresh}.
  */
 @Service
 @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
@@ -61,7 +62,7 @@ public class AccountService {
         return repository.allAccounts();
     }
 
-    /** Deletes all queues, topics, tasks and snapshots of an account. */
+    /** Deletes all queues, topics, functions, mappings, tasks and snapshots of an account. */
     public void delete(String account) {
         List<Queue> before = queues.ofAccount(account);
         repository.delete(account);
@@ -69,7 +70,7 @@ public class AccountService {
     }
 
     /**
-     * Deletes an account's messages, deduplication IDs, pushes, tasks, snapshots and {@link DeletionRecords}. Queues,
+     * Deletes an account's messages, deduplication IDs, pushes, tasks, snapshots, attached functions and {@link DeletionRecords}. Queues,
      * consumer groups, topics and subscriptions remain, and receivers keep waiting.
      */
     public void purge(String account) {

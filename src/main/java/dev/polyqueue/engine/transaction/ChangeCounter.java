@@ -4,7 +4,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /**
- * Lets all servers notice changes of queues and topics. Uses SQL instead of JPA, because a change may update any
+ * Lets all servers notice changes of queues, topics and functions. Uses SQL instead of JPA, because a change may update any
  * unlocked row.
  */
 @Repository
@@ -32,7 +32,7 @@ public class ChangeCounter {
         jdbc.sql(RAISE).update();
     }
 
-    /** A number that differs after every change of a queue or topic, and after a failover of the database. */
+    /** A number that differs after every change of a queue, topic or function, and after a failover of the database. */
     public long read() {
         return jdbc.sql(READ).query(Long.class).single();
     }

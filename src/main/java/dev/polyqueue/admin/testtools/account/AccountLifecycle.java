@@ -5,6 +5,7 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
@@ -28,6 +29,7 @@ final class AccountLifecycle {
     private final RandomGenerator random = new SecureRandom();
     private final AccountService store;
     private final AccountQueues queues;
+    private final FunctionRegistry functions;
     private final AccountTime time;
     private final QuietAccounts quiet;
     private final Receivers receivers;
@@ -40,6 +42,7 @@ final class AccountLifecycle {
     AccountLifecycle(
             AccountService store,
             AccountQueues queues,
+            FunctionRegistry functions,
             AccountTime time,
             QuietAccounts quiet,
             Receivers receivers,
@@ -49,6 +52,7 @@ final class AccountLifecycle {
             Executor accountExecutor) {
         this.store = store;
         this.queues = queues;
+        this.functions = functions;
         this.time = time;
         this.quiet = quiet;
         this.receivers = receivers;
@@ -111,6 +115,7 @@ final class AccountLifecycle {
                         accounts.stream().map(time::returnToRealTime).toArray(CompletableFuture[]::new))
                 .thenCompose(returned -> run(() -> {
                     remove.run();
+                    functions.refresh();
                     accounts.forEach(account -> apis.all().forEach(api -> api.forget(account)));
                     states.forEach(state -> state.reset(accounts));
                     queues.createMissing(accounts);

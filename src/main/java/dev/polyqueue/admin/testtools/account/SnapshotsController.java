@@ -5,6 +5,7 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.Snapshot;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -39,16 +40,17 @@ class SnapshotsController implements AccountState {
     private record Key(String account, String name) {}
 
     private final AccountService accounts;
-
+    private final FunctionRegistry functions;
     private final History history;
     private final Executor executor;
     /** For each snapshot that this server has taken, the number of the last event before it. */
     private final Map<Key, Long> lastEvents = new ConcurrentHashMap<>();
 
     /** @param accountExecutor runs the blocking database calls */
-    SnapshotsController(AccountService accounts, History history, Executor accountExecutor) {
+    SnapshotsController(
+            AccountService accounts, FunctionRegistry functions, History history, Executor accountExecutor) {
         this.accounts = accounts;
-
+        this.functions = functions;
         this.history = history;
         this.executor = accountExecutor;
     }
@@ -121,6 +123,7 @@ class SnapshotsController implements AccountState {
                             history.returnTo(lastEvents.getOrDefault(new Key(account, name), 0L), account);
                         });
                     }
+                    functions.refresh();
                     return restored.stream().reduce(SnapshotsController::sum).orElseThrow(() -> missing(owners, name));
                 },
                 executor);

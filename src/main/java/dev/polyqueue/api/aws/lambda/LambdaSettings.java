@@ -1,0 +1,31 @@
+package dev.polyqueue.api.aws.lambda;
+
+import dev.polyqueue.platform.push.HttpAddress;
+import dev.polyqueue.platform.settings.InvalidSettingException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/**
+ * The settings {@code polyqueue.lambda.*}.
+ *
+ * @param endpoint where functions are invoked for which no queue file gives an endpoint, such as
+ *     {@code http://localhost:3001}. Unless it ends with {@code /invocations}, the path of Lambda's Invoke API is
+ *     appended, with the function's name
+ */
+@ConfigurationProperties(prefix = LambdaSettings.PREFIX, ignoreUnknownFields = false)
+public record LambdaSettings(@Nullable String endpoint) {
+
+    /** The prefix of the names of all these settings. */
+    public static final String PREFIX = "polyqueue.lambda";
+
+    /** Rejects an endpoint to which nothing can be posted. An empty one counts as none. */
+    public LambdaSettings {
+        if (endpoint != null && endpoint.isEmpty()) {
+            endpoint = null;
+        }
+        if (endpoint != null && !Endpoints.isValid(endpoint)) {
+            throw new InvalidSettingException("polyqueue.lambda.endpoint must " + Endpoints.RULE + ", but is \""
+                    + HttpAddress.withoutPassword(endpoint) + "\"");
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package dev.polyqueue.api.aws.lambda.mapping;
+
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.PageTokens;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
+import dev.polyqueue.api.aws.lambda.LambdaError;
+import dev.polyqueue.api.aws.lambda.LambdaSettings;
+import dev.polyqueue.api.aws.sqs.queue.QueueArn;
+import dev.polyqueue.api.aws.sqs.queue.QueueNames;
+import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.function.FunctionDefinition;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.FunctionService;
+import dev.polyqueue.engine.function.MappingDefinition;
+import dev.polyqueue.engine.function.MappingExistsException;
+import dev.polyqueue.engine.function.RemoteFunction;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/**
+ * The operations on event source mappings (contract section 6). All block on the database, and throw an
+ * {@link AwsException} for bad input. The caller checks rights.
+ */
+@Service
+public class MappingService {
+
+    private static final int PAGE_SIZE = 100;
+    private static final int MAX_ITEMS = 10_000;
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** @param nextMarker null on the last page */
+    public record Page(
+            List<EventSourceMapping> mappings, @Nullable String nextMarker) {}
+
+    private final FunctionService functions;
+    private final QueueService queues;
+    private final AwsSettings aws;
+    private final LambdaSettings settings;
+
+    MappingService(FunctionService functions, QueueService queues, AwsSettings aws, LambdaSettings settings) {
+        this.functions = functions;
+        this.queues = queues;
+        this.aws = aws;
+        this.settings = settings;
+    }
+
+    /** Reads the member {@code EventSourceArn} of a caller. The queue need not exist. */
+    public QueueKey source(String account, String region, @Nullable String arn) {
+        if (arn == null) {
+            throw LambdaError.MISSING_MEMBER.exception("EventSourceArn");
+        }
+        return QueueArn.parse(arn)
+                .filter(queue -> queue.service().equals("sqs")
+                        && queue.account().equals(account)
+                        && (aws.oneRegion() || queue.region().equals(region))
+                        && QueueNames.isValid(queue.name(), QueueNames.kindOf(queue.name())))
+                .map(queue -> new QueueKey(Provider.AWS, account, region, queue.name()))
+                .orElseThrow(() -> LambdaError.NOT_A_QUEUE.exception(account, region, arn));
+    }
+
+    /** Reads the member {@code FunctionName} of a caller. The function need not have an endpoint. */
+    public FunctionArn function(String account, String region, @Nullable String name) {
+        if (name == null) {
+            throw LambdaError.MISSING_MEMBER.exception("FunctionName");
+        }
+        return FunctionArn.resolve(name, account, region, aws.oneRegion());
+    }
+
+    /** @param function in the account and region of the queue */
+    public EventSourceMapping create(
+            QueueKey source, FunctionArn function, MappingMembers members, Map<String, String> tags) {
+        MappingDefinition definition = MappingDefinitions.tagged(define(source, function, members), tags);
+        Queue queue = queue(source);
+        MappingDefinitions.checkTimeout(
+                invocable(function.key()), queue.settings().visibilityTimeout());
+        return unique(source, () -> functions.createMapping(source, definition));
+    }
+
+    /**
+     * Maps a queue to a test's handler, as a function with a name of its own.
+     *
+     * @param endpoint a text that {@link Endpoints#isValid} accepts
+     * @param concurrency null for the default
+     */
+    public EventSourceMapping attach(
+            QueueKey source, String endpoint, @Nullable Integer concurrency, MappingMembers members) {
+        if (concurrency != null && (concurrency < 1 || concurrency > Endpoints.MAX_CONCURRENCY)) {
+            throw LambdaError.OUT_OF_RANGE.exception("concurrency", 1, Endpoints.MAX_CONCURRENCY, concurrency);
+        }
+        FunctionKey function = new FunctionKey(source.account(), source.region(), "test-handler-" + UUID.randomUUID());
+        MappingDefinition definition = define(source, FunctionArn.of(function), members);
+        return functions.attach(source, new FunctionDefinition(endpoint, concurrency, null, false), definition);
+    }
+
+    /** Removes what {@link #attach} has created. Does nothing for any other ID. */
+    public void detach(String id) {
+        find(id).filter(EventSourceMapping::attached).ifPresent(mapping -> functions.deleteMapping(mapping.id()));
+    }
+
+    private static MappingDefinition define(QueueKey source, FunctionArn function, MappingMembers members) {
+        return MappingDefinitions.checkBatching(
+                MappingDefinitions.change(MappingDefinitions.initial(function), members),
+                QueueNames.kindOf(source.name()));
+    }
+
+    /** Finds a mapping of any account; empty also if the text is no UUID. */
+    public Optional<EventSourceMapping> find(String id) {
+        return ID.matcher(id).matches() ? functions.findMapping(UUID.fromString(id)) : Optional.empty();
+    }
+
+    /** Finds a mapping in the caller's account and region. */
+    public EventSourceMapping get(String account, String region, String id) {
+        return find(id).filter(mapping -> mapping.queue().account().equals(account)
+                        && mapping.queue().region().equals(region))
+                .orElseThrow(LambdaError.NOT_FOUND::exception);
+    }
+
+    /**
+     * Changes the members that are given. The queue need not exist, so that its mapping can still be disabled.
+     *
+     * @param function null keeps the function
+     */
+    public EventSourceMapping update(
+            EventSourceMapping mapping, @Nullable FunctionArn function, MappingMembers members) {
+        if (function != null && !function.key().equals(mapping.function())) {
+            if (mapping.attached()) {
+                throw LambdaError.ATTACHED.exception();
+            }
+            FunctionDefinition target = invocable(function.key());
+            queues.find(mapping.queue())
+                    .ifPresent(queue -> MappingDefinitions.checkTimeout(
+                            target, queue.settings().visibilityTimeout()));
+        }
+        return change(
+                mapping,
+                old -> MappingDefinitions.checkBatching(
+                        MappingDefinitions.change(
+                                function == null ? old : MappingDefinitions.withFunction(old, function), members),
+                        QueueNames.kindOf(mapping.queue().name())));
+    }
+
+    /** Returns the mapping as it last was. */
+    public EventSourceMapping delete(EventSourceMapping mapping) {
+        return functions.deleteMapping(mapping.id()).orElseThrow(LambdaError.NOT_FOUND::exception);
+    }
+
+    public void tag(EventSourceMapping mapping, Map<String, String> tags) {
+        change(mapping, old -> MappingDefinitions.tagged(old, tags));
+    }
+
+    public void untag(EventSourceMapping mapping, Collection<String> keys) {
+        change(mapping, old -> {
+            Map<String, String> tags = new HashMap<>(old.tags());
+            keys.forEach(tags::remove);
+            return old.withTags(tags);
+        });
+    }
+
+    /**
+     * Lists the mappings of an account in a region, in a stable order.
+     *
+     * @param wanted selects those of a queue or function, and those that the caller may see
+     */
+    public Page list(
+            String account,
+            String region,
+            Predicate<EventSourceMapping> wanted,
+            @Nullable String marker,
+            @Nullable Integer maxItems) {
+        if (maxItems != null && (maxItems < 1 || maxItems > MAX_ITEMS)) {
+            throw LambdaError.OUT_OF_RANGE.exception("MaxItems", 1, MAX_ITEMS, maxItems);
+        }
+        int size = maxItems == null ? PAGE_SIZE : Math.min(maxItems, PAGE_SIZE);
+        String scope = "mappings " + account + " " + region;
+        String after = marker == null
+                ? ""
+                : PageTokens.position(marker, scope).orElseThrow(LambdaError.INVALID_MARKER::exception);
+        List<EventSourceMapping> found = functions.listMappings(account, region).stream()
+                .filter(mapping -> mapping.id().toString().compareTo(after) > 0)
+                .filter(wanted)
+                .limit(size + 1L)
+                .toList();
+        return found.size() <= size
+                ? new Page(found, null)
+                : new Page(
+                        found.subList(0, size),
+                        PageTokens.of(scope, found.get(size - 1).id().toString()));
+    }
+
+    private EventSourceMapping change(EventSourceMapping mapping, UnaryOperator<MappingDefinition> change) {
+        return unique(
+                mapping.queue(),
+                () -> functions.changeMapping(mapping.id(), change).orElseThrow(LambdaError.NOT_FOUND::exception));
+    }
+
+    private static EventSourceMapping unique(QueueKey source, Supplier<EventSourceMapping> store) {
+        try {
+            return store.get();
+        } catch (MappingExistsException existing) {
+            throw LambdaError.MAPPING_EXISTS.exception(QueueArn.of(source), existing.functionName(), existing.id());
+        }
+    }
+
+    private Queue queue(QueueKey key) {
+        return queues.find(key)
+                .orElseThrow(() -> LambdaError.NO_QUEUE.exception(key.name(), key.account(), key.region()));
+    }
+
+    /** Reads the database, because another server may have declared the function a moment ago. */
+    private FunctionDefinition invocable(FunctionKey key) {
+        FunctionDefinition function =
+                functions.findFunction(key).map(RemoteFunction::definition).orElse(FunctionDefinition.DEFAULT);
+        if (function.endpoint() == null && settings.endpoint() == null) {
+            throw LambdaError.NO_ENDPOINT.exception(key.name());
+        }
+        return function;
+    }
+}

@@ -1,0 +1,12 @@
+package dev.polyqueue.engine.function;
+
+import jakarta.persistence.LockModeType;
+import java.util.Optional;
+import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.Lock;
+
+interface FunctionRepository extends JpaRepository<FunctionEntity, FunctionKey> {
+
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    Optional<FunctionEntity> findForUpdateByFunctionKey(FunctionKey key);
+}

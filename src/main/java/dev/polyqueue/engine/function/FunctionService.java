@@ -1,0 +1,180 @@
+package dev.polyqueue.engine.function;
+
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.Wakeups;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.ChangeCounter;
+import dev.polyqueue.engine.transaction.Transactions;
+import jakarta.persistence.EntityManager;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Creates, changes, lists and deletes functions and event source mappings. When a change returns, the listeners of
+ * {@link FunctionRegistry} on this server know of it, so it must not be made in a transaction of the caller. Other
+ * servers follow within a second.
+ */
+@Service
+public class FunctionService {
+
+    private final FunctionRepository functions;
+    private final MappingRepository mappings;
+    private final EntityManager entities;
+    private final FunctionRegistry registry;
+    private final Transactions transactions;
+    private final ChangeCounter changes;
+    private final Wakeups wakeups;
+    private final Clocks clocks;
+
+    FunctionService(
+            FunctionRepository functions,
+            MappingRepository mappings,
+            EntityManager entities,
+            FunctionRegistry registry,
+            Transactions transactions,
+            ChangeCounter changes,
+            Wakeups wakeups,
+            Clocks clocks) {
+        this.functions = functions;
+        this.mappings = mappings;
+        this.entities = entities;
+        this.registry = registry;
+        this.transactions = transactions;
+        this.changes = changes;
+        this.wakeups = wakeups;
+        this.clocks = clocks;
+    }
+
+    @Transactional(readOnly = true)
+    public Optional<RemoteFunction> findFunction(FunctionKey key) {
+        return functions.findById(key).map(FunctionEntity::toFunction);
+    }
+
+    /** Creates the function; empty if the key is taken. */
+    public Optional<RemoteFunction> createFunction(FunctionKey key, FunctionDefinition definition) {
+        return change(() -> functions.existsById(key) ? Optional.empty() : Optional.of(insert(key, definition, false)));
+    }
+
+    /** Replaces the definition of a function; empty if it does not exist. */
+    public Optional<RemoteFunction> changeFunction(FunctionKey key, FunctionDefinition definition) {
+        return change(() -> functions.findForUpdateByFunctionKey(key).map(function -> {
+            function.define(definition);
+            return function.toFunction();
+        }));
+    }
+
+    @Transactional(readOnly = true)
+    public Optional<EventSourceMapping> findMapping(UUID id) {
+        return mappings.findById(id).map(MappingEntity::toMapping);
+    }
+
+    @Transactional(readOnly = true)
+    public Optional<EventSourceMapping> findMapping(QueueKey queue, String functionName) {
+        return mappings.find(queue, functionName).map(MappingEntity::toMapping);
+    }
+
+    /** The mappings of an account in a region, sorted by the text of their IDs. */
+    @Transactional(readOnly = true)
+    public List<EventSourceMapping> listMappings(String account, String region) {
+        return mappings.findByAccountAndRegionOrderById(account, region).stream()
+                .map(MappingEntity::toMapping)
+                .toList();
+    }
+
+    /** @throws MappingExistsException if the queue and the function have a mapping */
+    public EventSourceMapping createMapping(QueueKey queue, MappingDefinition definition) {
+        return change(() -> Optional.of(insert(queue, definition, false))).orElseThrow();
+    }
+
+    /**
+     * Changes the definition of a mapping; empty if it does not exist. The operator may be called more than once; if it
+     * throws, nothing is stored.
+     *
+     * @throws MappingExistsException if the queue has a mapping to the new function
+     */
+    public Optional<EventSourceMapping> changeMapping(UUID id, UnaryOperator<MappingDefinition> change) {
+        return change(() -> mappings.findForUpdateById(id).map(entity -> {
+            EventSourceMapping before = entity.toMapping();
+            MappingDefinition definition = change.apply(before.definition());
+            if (!definition.functionName().equals(before.definition().functionName())) {
+                checkUnused(before.queue(), definition.functionName());
+            }
+            entity.define(definition, now(before.queue()));
+            return entity.toMapping();
+        }));
+    }
+
+    /** Deletes a mapping, with its function if both are attached. Returns what it was; empty if it did not exist. */
+    public Optional<EventSourceMapping> deleteMapping(UUID id) {
+        return change(() -> mappings.findForUpdateById(id).map(entity -> {
+            EventSourceMapping mapping = entity.toMapping();
+            mappings.delete(entity);
+            if (mapping.attached()) {
+                functions
+                        .findForUpdateByFunctionKey(mapping.function())
+                        .filter(function -> function.toFunction().attached())
+                        .ifPresent(functions::delete);
+            }
+            return mapping;
+        }));
+    }
+
+    /**
+     * Creates a test's function and its mapping in one step. {@link #deleteMapping} deletes both.
+     *
+     * @param mapping has a function name that is not in use
+     */
+    public EventSourceMapping attach(QueueKey queue, FunctionDefinition function, MappingDefinition mapping) {
+        return change(() -> {
+                    insert(new FunctionKey(queue.account(), queue.region(), mapping.functionName()), function, true);
+                    return Optional.of(insert(queue, mapping, true));
+                })
+                .orElseThrow();
+    }
+
+    /** Persists, because the repository would overwrite a function that another server has just created. */
+    private RemoteFunction insert(FunctionKey key, FunctionDefinition definition, boolean attached) {
+        FunctionEntity function = new FunctionEntity(key, definition, attached);
+        entities.persist(function);
+        return function.toFunction();
+    }
+
+    private EventSourceMapping insert(QueueKey queue, MappingDefinition definition, boolean attached) {
+        checkUnused(queue, definition.functionName());
+        return mappings.save(new MappingEntity(queue, definition, attached, now(queue)))
+                .toMapping();
+    }
+
+    private void checkUnused(QueueKey queue, String functionName) {
+        mappings.find(queue, functionName).ifPresent(existing -> {
+            throw new MappingExistsException(existing.toMapping());
+        });
+    }
+
+    /** @param statements run in one transaction; they return empty if they have changed nothing */
+    private <T> Optional<T> change(Supplier<Optional<T>> statements) {
+        Optional<T> changed = transactions.call(() -> {
+            Optional<T> result = statements.get();
+            if (result.isPresent()) {
+                mappings.flush();
+                changes.raise();
+            }
+            return result;
+        });
+        if (changed.isPresent()) {
+            wakeups.notifyQueuesChanged();
+            registry.refresh();
+        }
+        return changed;
+    }
+
+    private Instant now(QueueKey queue) {
+        return Instant.ofEpochMilli(clocks.now(queue.account()));
+    }
+}
