@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -100,7 +99,6 @@ class PushLogTest {
 
     @Test
     void reasonsForFailedPushesAreLoggedInWords() {
-        assertThat(reason(new CompletionException(new TimeoutException()))).isEqualTo("no answer within 5000 ms");
         assertThat(reason(new CompletionException(new CompletionException(new ConnectException()))))
                 .isEqualTo("connection refused");
         assertThat(reason(new UnknownHostException("x"))).isEqualTo("unknown host");
@@ -109,7 +107,9 @@ class PushLogTest {
     }
 
     private static String reason(Throwable failure) {
-        return PushResult.unanswered(failure, Duration.ofSeconds(5)).failure();
+        PushExchange exchange = PushExchange.withoutBody();
+        exchange.fail(failure);
+        return exchange.ended().join().failure();
     }
 
     private static Push push(long id) {

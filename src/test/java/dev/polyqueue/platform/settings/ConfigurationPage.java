@@ -46,6 +46,7 @@ final class ConfigurationPage {
             Map.entry("polyqueue.oci", "OCI Queue"),
             Map.entry("polyqueue.mns", "Alibaba Cloud MNS"),
             Map.entry("polyqueue.push", "Pushes of topics to HTTP endpoints"),
+            Map.entry("polyqueue.invoke", "Invocations of Lambda functions"),
             Map.entry("polyqueue.oidc", "OpenID Connect"),
             Map.entry("polyqueue.metrics", "Metrics"),
             Map.entry("polyqueue.tracing", "Traces"));

@@ -5,6 +5,7 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.testtools.AccountService;
@@ -35,6 +36,7 @@ final class AccountLifecycle {
     private final Receivers receivers;
     private final Faults faults;
     private final ApiNames apis;
+    private final Invoker invoker;
     private final List<AccountState> states;
     private final Executor executor;
 
@@ -48,6 +50,7 @@ final class AccountLifecycle {
             Receivers receivers,
             Faults faults,
             ApiNames apis,
+            Invoker invoker,
             List<AccountState> states,
             Executor accountExecutor) {
         this.store = store;
@@ -58,6 +61,7 @@ final class AccountLifecycle {
         this.receivers = receivers;
         this.faults = faults;
         this.apis = apis;
+        this.invoker = invoker;
         this.states = states;
         this.executor = accountExecutor;
     }
@@ -117,6 +121,7 @@ final class AccountLifecycle {
                     remove.run();
                     functions.refresh();
                     accounts.forEach(account -> apis.all().forEach(api -> api.forget(account)));
+                    invoker.reset(accounts);
                     states.forEach(state -> state.reset(accounts));
                     queues.createMissing(accounts);
                 }));

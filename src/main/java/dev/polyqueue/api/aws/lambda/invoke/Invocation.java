@@ -1,0 +1,50 @@
+package dev.polyqueue.api.aws.lambda.invoke;
+
+import dev.polyqueue.platform.push.PushExchange;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** The deadlines of one invocation. Its exchange can outlast its outcome (contract section 2.3). */
+final class Invocation {
+
+    private final String account;
+    private final PushExchange exchange;
+    private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> accountReset = new CompletableFuture<>();
+
+    Invocation(String account, Target target, PushExchange exchange, Duration maxDuration) {
+        this.account = account;
+        this.exchange = exchange;
+        var unused = exchange.connected().thenAccept(connected -> {
+            if (connected) {
+                exchange.after(target.timeout(), () -> timeOut(target, maxDuration.minus(target.timeout())));
+            }
+        });
+    }
+
+    String account() {
+        return account;
+    }
+
+    CompletableFuture<Outcome> outcome() {
+        return outcome;
+    }
+
+    /** Ends the exchange as soon as the timeout has passed. Until then, the endpoint is presumably still busy. */
+    void reset() {
+        accountReset.complete(true);
+    }
+
+    private void timeOut(Target target, Duration grace) {
+        // First the outcome, so that an answer without its discarded body is never judged.
+        outcome.complete(Outcomes.timedOut(target));
+        exchange.discardBody();
+        Runnable abort = () -> exchange.abort("the invocation has timed out");
+        if (exchange.isSent()) {
+            exchange.after(grace, abort);
+            var unused = accountReset.thenRun(abort);
+        } else {
+            abort.run(); // no function runs without its event, which would otherwise stay in memory
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.polyqueue.api.aws.lambda.invoke;
+
+import dev.polyqueue.api.aws.lambda.invoke.Permits.Permit;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.testtools.ServerState;
+import dev.polyqueue.platform.push.HttpAddress;
+import dev.polyqueue.platform.push.PushClient;
+import dev.polyqueue.platform.push.PushExchange;
+import dev.polyqueue.platform.push.PushRequest;
+import dev.polyqueue.platform.push.PushResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
+
+/** Invokes functions, within the limit of each URL (contract section 2). No thread waits for a place or an answer. */
+@Component
+@EnableConfigurationProperties(InvokeSettings.class)
+public class Invoker implements ServerState {
+
+    private static final String INVOCATION_TYPE = "X-Amz-Invocation-Type";
+    private static final int MAX_REMEMBERED_URLS = 10_000;
+
+    private final PushClient client;
+    private final InvokeSettings settings;
+    private final AnswerMemory memory;
+    private final Permits places = new Permits();
+    private final Set<Invocation> running = ConcurrentHashMap.newKeySet();
+
+    /** The URLs that have ever answered. The one that did so longest ago is first. */
+    private final Set<String> answered = new LinkedHashSet<>();
+
+    Invoker(PushClient client, InvokeSettings settings, MemoryBudget budget) {
+        this.client = client;
+        this.settings = settings;
+        this.memory = new AnswerMemory(budget);
+    }
+
+    /**
+     * Waits for a place at the target's URL, first come, first served. The future completes on a thread that must not
+     * block, and never exceptionally. Cancelling it withdraws the request; if that fails, the place must be closed.
+     */
+    public CompletableFuture<Place> awaitPlace(String account, Target target) {
+        HttpAddress to = target.address();
+        Permit permit = places.request(target.url(), target.places());
+        CompletableFuture<Place> place = new CompletableFuture<>();
+        var unused = place.whenComplete((granted, cancellation) -> {
+            if (cancellation != null) {
+                permit.close();
+            }
+        });
+        var unusedGrant = permit.granted()
+                .thenRun(() -> place.complete(new Place(permit, event -> invoke(account, target, to, permit, event))));
+        return place;
+    }
+
+    private CompletableFuture<Outcome> invoke(
+            String account, Target target, HttpAddress to, Permit place, Supplier<byte[]> event) {
+        CompletableFuture<Boolean> bodyFreed = new CompletableFuture<>();
+        PushExchange exchange =
+                new PushExchange(AnswerMemory.MAX_ANSWER_BYTES, () -> memory.awaitTurn(target.url(), bodyFreed));
+        Invocation invocation = new Invocation(account, target, exchange, settings.maxDuration());
+        running.add(invocation);
+        var unused = invocation.outcome().thenRun(() -> bodyFreed.complete(true));
+        var unusedEnd = exchange.ended().thenAccept(response -> {
+            boolean hasAnswered = hasAnswered(target.url(), response);
+            running.remove(invocation);
+            place.close();
+            invocation.outcome().complete(Outcomes.of(target, response, hasAnswered));
+        });
+        client.call(exchange, to.host(), settings.connectTimeout(), () -> request(to, "RequestResponse", event.get()));
+        return invocation.outcome().copy();
+    }
+
+    /**
+     * Posts {@code {}} with the invocation type {@code DryRun}, to which an endpoint answers 204 without running the
+     * function. It takes no place, so it must not be sent to the Runtime Interface Emulator, which ignores the type.
+     *
+     * @param url a URL that {@link HttpAddress#of} accepts
+     * @return why the endpoint did not answer so; empty if it did. Completes within twice the time to connect
+     */
+    public CompletableFuture<Optional<String>> dryRun(String url) {
+        HttpAddress to = HttpAddress.of(url).orElseThrow().withDefaultPath("/");
+        byte[] event = "{}".getBytes(StandardCharsets.UTF_8);
+        return client.post(to.host(), settings.connectTimeout().multipliedBy(2), () -> request(to, "DryRun", event))
+                .thenApply(result -> result.status() == HttpStatus.NO_CONTENT.value()
+                        ? Optional.empty()
+                        : Optional.of(Objects.requireNonNullElse(
+                                result.failure(), "the endpoint returned status " + result.status())));
+    }
+
+    private static PushRequest request(HttpAddress to, String type, byte[] event) {
+        return new PushRequest(
+                to, Map.of(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE, INVOCATION_TYPE, type), event);
+    }
+
+    private synchronized boolean hasAnswered(String url, PushResponse response) {
+        if (response.status() != 0) {
+            answered.remove(url);
+            answered.add(url);
+            if (answered.size() > MAX_REMEMBERED_URLS) {
+                answered.remove(answered.iterator().next());
+            }
+        }
+        return answered.contains(url);
+    }
+
+    /** Frees the places that invocations of these accounts hold beyond their timeouts, now or once those pass. */
+    public void reset(Collection<String> accounts) {
+        running.stream()
+                .filter(invocation -> accounts.contains(invocation.account()))
+                .toList()
+                .forEach(Invocation::reset);
+    }
+
+    @Override
+    public synchronized void clear() {
+        answered.clear();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.polyqueue.api.aws.lambda.invoke;
+
+/**
+ * The outcome of an invocation (contract section 2.2).
+ *
+ * @param reason why it failed, in one line of bounded length that may quote the endpoint; empty for a success
+ * @param body the answer of a success, of up to 6 MiB, so it should not be kept; otherwise empty
+ */
+public record Outcome(Kind kind, String reason, byte[] body) {
+
+    /** The rows of the table in section 2.2. */
+    public enum Kind {
+        SUCCESS,
+        /** The function may have run, and has not succeeded. */
+        FUNCTION_ERROR,
+        /** The function has not run. */
+        NOT_REACHED,
+        /** The endpoint has answered 404. */
+        UNKNOWN_FUNCTION
+    }
+}

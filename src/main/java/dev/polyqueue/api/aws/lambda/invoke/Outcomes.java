@@ -1,0 +1,89 @@
+package dev.polyqueue.api.aws.lambda.invoke;
+
+import dev.polyqueue.api.aws.lambda.invoke.Outcome.Kind;
+import dev.polyqueue.platform.push.HttpAddress;
+import dev.polyqueue.platform.push.PushResponse;
+import dev.polyqueue.platform.push.PushResponse.Ending;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+
+/** The table of contract section 2.2. */
+final class Outcomes {
+
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final String FUNCTION_ERROR_HEADER = "X-Amz-Function-Error";
+    private static final String EMULATOR_TIMEOUT = "Task timed out after";
+    private static final String SAM_SERVER = "Werkzeug";
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]+");
+
+    private Outcomes() {}
+
+    /** @param hasAnswered whether the endpoint has ever answered a request */
+    static Outcome of(Target target, PushResponse response, boolean hasAnswered) {
+        String url = HttpAddress.withoutPassword(target.url());
+        int status = response.status();
+        if (response.ending() == Ending.NOT_CONNECTED) {
+            return failure(Kind.NOT_REACHED, "cannot reach " + url + ": " + response.failure());
+        }
+        if (status == 0 && response.ending() == Ending.CLOSED && !hasAnswered) {
+            return failure(Kind.NOT_REACHED, "cannot reach " + url + ": it closed the connection without an answer");
+        }
+        if (status == HttpStatus.TOO_MANY_REQUESTS.value()) {
+            return failure(Kind.NOT_REACHED, url + " is throttling: it returned status 429");
+        }
+        if (status == HttpStatus.NOT_FOUND.value()) {
+            return failure(
+                    Kind.UNKNOWN_FUNCTION,
+                    "no function at " + url + ": it returned status 404. The Runtime Interface Emulator knows only the"
+                            + " name \"function\"");
+        }
+        return functionError(target, response)
+                .map(reason -> failure(Kind.FUNCTION_ERROR, reason))
+                .orElseGet(() -> new Outcome(Kind.SUCCESS, "", response.body()));
+    }
+
+    static Outcome timedOut(Target target) {
+        return failure(
+                Kind.FUNCTION_ERROR,
+                "no answer within the function's Timeout of " + target.timeout().toMillis() + " ms");
+    }
+
+    private static Optional<String> functionError(Target target, PushResponse response) {
+        if (response.failure() != null) {
+            return Optional.of("no complete answer: " + response.failure());
+        }
+        byte[] body = response.body();
+        Optional<String> error = ErrorObject.describe(body);
+        String start = new String(body, 0, Math.min(body.length, MAX_REASON_LENGTH), StandardCharsets.UTF_8);
+        String quoted = body.length == 0 ? "" : ": " + error.orElse(start);
+        if (response.status() != HttpStatus.OK.value()) {
+            return Optional.of("the endpoint returned status " + response.status() + quoted);
+        }
+        if (error.isPresent()) {
+            return error.map(text -> text.isBlank() ? "the function reported an error" : text);
+        }
+        if (response.headers().containsKey(FUNCTION_ERROR_HEADER)) {
+            return Optional.of("the function reported an error" + quoted);
+        }
+        if (start.startsWith(EMULATOR_TIMEOUT)) {
+            return Optional.of(start);
+        }
+        boolean sam = response.headers().getOrDefault(HttpHeaders.SERVER, "").startsWith(SAM_SERVER);
+        if (body.length == 0 && sam && !target.allowEmptyAnswer()) {
+            return Optional.of("the answer is empty, which is how SAM reports a timeout or a lost container. If the"
+                    + " handler returns nothing, declare the function with allowEmptyAnswer: true");
+        }
+        return Optional.empty();
+    }
+
+    private static Outcome failure(Kind kind, String reason) {
+        String line = UNPRINTABLE
+                .matcher(StringUtils.abbreviate(reason, MAX_REASON_LENGTH))
+                .replaceAll(" ");
+        return new Outcome(kind, line.strip(), new byte[0]);
+    }
+}

@@ -1,0 +1,238 @@
+package dev.polyqueue.platform.push;
+
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.platform.push.PushResponse.Ending;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.hc.core5.concurrent.FutureCallback;
+import org.apache.hc.core5.http.EntityDetails;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.MessageConstraintException;
+import org.apache.hc.core5.http.nio.AsyncResponseConsumer;
+import org.apache.hc.core5.http.nio.CapacityChannel;
+import org.apache.hc.core5.http.protocol.HttpContext;
+import org.apache.hc.core5.util.ByteArrayBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** One request and its response, for {@link PushClient}. Its futures complete on threads that must not block. */
+public final class PushExchange {
+
+    /** About this much of a body is kept without asking for room. */
+    private static final int SMALL_BYTES = 64 << 10;
+
+    private final long maxBodyBytes;
+    private final Supplier<CompletableFuture<?>> room;
+    private final CompletableFuture<Boolean> connected = new CompletableFuture<>();
+    private final CompletableFuture<PushResponse> ended = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> mayReadAll = new CompletableFuture<>();
+    private volatile @Nullable RequestBody request;
+    private volatile @Nullable HttpResponse head;
+    private volatile @Nullable ByteArrayBuffer body = new ByteArrayBuffer(0);
+
+    /**
+     * @param maxBodyBytes a larger response aborts the exchange
+     * @param room called at most once, if the body of the response is not small. Reading pauses until it completes
+     */
+    public PushExchange(long maxBodyBytes, Supplier<CompletableFuture<?>> room) {
+        this.maxBodyBytes = maxBodyBytes;
+        this.room = room;
+    }
+
+    static PushExchange withoutBody() {
+        PushExchange exchange = new PushExchange(Long.MAX_VALUE, CompletableFuture::new);
+        exchange.discardBody();
+        return exchange;
+    }
+
+    /** Completes with true just before the request is written, or with false if it never will be. */
+    public CompletableFuture<Boolean> connected() {
+        return connected;
+    }
+
+    /** Completes when the exchange has ended, and never exceptionally. */
+    public CompletableFuture<PushResponse> ended() {
+        return ended;
+    }
+
+    /** Whether the whole request has been written. */
+    public boolean isSent() {
+        RequestBody sending = request;
+        return sending != null && sending.isWritten();
+    }
+
+    /** Frees the body of the response. The rest of it is still read. */
+    public void discardBody() {
+        body = null;
+        mayReadAll.complete(true);
+    }
+
+    /** Ends the exchange and closes its connection, unless it has ended already. */
+    public void abort(String reason) {
+        fail(Ending.ABORTED, reason);
+    }
+
+    /** Runs an action after a time, unless the exchange has ended by then. */
+    public void after(Duration time, Runnable action) {
+        var unused = ended.thenApply(response -> false)
+                .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
+                .thenAccept(late -> {
+                    if (late) {
+                        action.run();
+                    }
+                });
+    }
+
+    /** Ends the exchange if it has no connection after this time. */
+    void connectWithin(Duration time) {
+        after(time, () -> {
+            if (connected.complete(false)) {
+                abort("no connection within " + time.toMillis() + " ms");
+            }
+        });
+    }
+
+    RequestBody sending(byte[] bytes) {
+        RequestBody sending = new RequestBody(bytes);
+        request = sending;
+        return sending;
+    }
+
+    /** Returns false if the exchange has ended, so that nothing may be written. */
+    boolean markConnected() {
+        return connected.complete(true);
+    }
+
+    /** Runs an action if the exchange fails, or if the endpoint responds without having read the request. */
+    void onFailure(Runnable action) {
+        var unused = ended.thenAccept(response -> {
+            if (response.ending() != Ending.COMPLETE || !isSent()) {
+                action.run();
+            }
+        });
+    }
+
+    void fail(Throwable failure) {
+        Throwable cause = EngineException.causeOf(failure);
+        boolean closed = cause instanceof IOException && !(cause instanceof MessageConstraintException);
+        fail(closed ? Ending.CLOSED : Ending.ABORTED, reason(cause));
+    }
+
+    private void fail(Ending ending, String reason) {
+        connected.complete(false);
+        body = null;
+        end(connected.join() ? ending : Ending.NOT_CONNECTED, reason);
+    }
+
+    private void end(Ending ending, @Nullable String failure) {
+        HttpResponse response = head;
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        if (response != null) {
+            for (Header header : response.getHeaders()) {
+                headers.putIfAbsent(header.getName(), Objects.requireNonNullElse(header.getValue(), ""));
+            }
+        }
+        ByteArrayBuffer kept = body;
+        body = null;
+        ended.complete(new PushResponse(
+                ending,
+                response == null ? 0 : response.getCode(),
+                headers,
+                kept == null ? new byte[0] : kept.toByteArray(),
+                failure));
+    }
+
+    private static String reason(Throwable cause) {
+        if (cause instanceof UnknownHostException && !(cause instanceof ForbiddenHostException)) {
+            return "unknown host";
+        }
+        if (cause instanceof ConnectException) {
+            return "connection refused";
+        }
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+
+    AsyncResponseConsumer<Void> response() {
+        return new Reader();
+    }
+
+    /** Runs on the I/O thread. */
+    private final class Reader implements AsyncResponseConsumer<Void> {
+
+        private @Nullable FutureCallback<Void> result;
+        private long bytes;
+        private boolean askedForRoom;
+
+        @Override
+        public void consumeResponse(
+                HttpResponse response,
+                @Nullable EntityDetails entity,
+                HttpContext context,
+                FutureCallback<Void> callback) {
+            head = response;
+            result = callback;
+            if (entity == null) {
+                streamEnd(List.of());
+            }
+        }
+
+        @Override
+        public void informationResponse(HttpResponse response, HttpContext context) {}
+
+        @Override
+        public void updateCapacity(CapacityChannel channel) throws IOException {
+            if (bytes < SMALL_BYTES) {
+                channel.update(SMALL_BYTES);
+                return;
+            }
+            if (!askedForRoom && !mayReadAll.isDone()) {
+                askedForRoom = true;
+                var unused = room.get().thenRun(() -> mayReadAll.complete(true));
+            }
+            var unused = mayReadAll.thenRun(() -> {
+                try {
+                    channel.update(Integer.MAX_VALUE);
+                } catch (IOException e) {
+                    fail(e);
+                }
+            });
+        }
+
+        @Override
+        public void consume(ByteBuffer data) throws IOException {
+            bytes += data.remaining();
+            if (bytes > maxBodyBytes) {
+                throw new MessageConstraintException("the answer is larger than " + maxBodyBytes + " bytes");
+            }
+            ByteArrayBuffer kept = body;
+            if (kept != null) {
+                kept.append(data);
+            }
+            data.position(data.limit());
+        }
+
+        @Override
+        public void streamEnd(@Nullable List<? extends Header> trailers) {
+            Objects.requireNonNull(result).completed(null);
+            end(Ending.COMPLETE, null);
+        }
+
+        @Override
+        public void failed(Exception failure) {
+            fail(failure);
+        }
+
+        @Override
+        public void releaseResources() {}
+    }
+}

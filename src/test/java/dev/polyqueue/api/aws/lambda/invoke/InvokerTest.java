@@ -1,0 +1,377 @@
+package dev.polyqueue.api.aws.lambda.invoke;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.api.aws.lambda.invoke.Outcome.Kind;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.platform.push.PushClient;
+import dev.polyqueue.platform.push.PushClients;
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import dev.polyqueue.testing.FunctionEndpoint.Invocation;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class InvokerTest {
+
+    private static final Duration LONG = Duration.ofMinutes(10);
+    private static final Duration SHORT = Duration.ofMillis(500);
+    private static final String ACCOUNT = "1";
+    private static final String LARGE = "x".repeat(1 << 20);
+
+    private final FunctionEndpoint endpoint = new FunctionEndpoint();
+    private final PushClient client = PushClients.open();
+    private Invoker invoker = invoker(Duration.ofSeconds(20), LONG);
+
+    @AfterEach
+    void close() {
+        client.close();
+        endpoint.close();
+    }
+
+    @Test
+    void theEventIsPostedAsAnUnsignedSynchronousInvocation() {
+        assertThat(outcomeOf(Answer.ok("{\"a\":\"ä\"}")).body())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("{\"a\":\"ä\"}");
+
+        Invocation request = endpoint.invocations().get(0);
+        assertThat(request.target()).isEqualTo("/2015-03-31/functions/handler/invocations");
+        assertThat(request.event()).isEqualTo("{}");
+        assertThat(request.headers())
+                .containsEntry("content-type", "application/json")
+                .containsEntry("x-amz-invocation-type", "RequestResponse")
+                .doesNotContainKeys("authorization", "x-amz-log-type");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            200 | null                                        | SUCCESS          | ''
+            200 | ''                                          | SUCCESS          | ''
+            200 | not JSON                                    | SUCCESS          | ''
+            200 | {"errorType":null,"errorMessage":"m"}       | SUCCESS          | ''
+            200 | {"errorMessage":"m","statusCode":500}       | SUCCESS          | ''
+            200 | {"result":{"errorType":"T"}}                | SUCCESS          | ''
+            200 | [{"errorType":"T"}]                         | SUCCESS          | ''
+            200 | "Task timed out after"                      | SUCCESS          | ''
+            200 | {"errorType":"T"}                           | FUNCTION_ERROR   | T
+            200 | {"a":[{}],"errorMessage":"m\\nn","errorType":"T"} | FUNCTION_ERROR | T: m n
+            200 | {"errorMessage":"m"}                        | FUNCTION_ERROR   | m
+            200 | {"errorMessage":null}                       | FUNCTION_ERROR   | the function reported an error
+            200 | {"errorType":"T","trace":["cut              | FUNCTION_ERROR   | T
+            200 | Task timed out after 3.00 seconds           | FUNCTION_ERROR   | Task timed out after 3.00 seconds
+            202 | ''                                          | FUNCTION_ERROR   | status 202
+            204 | ''                                          | FUNCTION_ERROR   | status 204
+            500 | {"errorType":"T","errorMessage":"m"}        | FUNCTION_ERROR   | status 500: T: m
+            429 | {"errorType":"T"}                           | NOT_REACHED      | status 429
+            404 | {"errorType":"T"}                           | UNKNOWN_FUNCTION | /handler/invocations: it returned
+            """)
+    @Contract(value = "2.2", evidence = Evidence.ASSUMED)
+    void statusAndBodyDecideTheOutcome(int status, String body, Kind kind, String reason) {
+        Outcome outcome = outcomeOf(Answer.of(status, body));
+
+        assertThat(outcome.kind()).isEqualTo(kind);
+        assertThat(outcome.reason()).contains(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"X-Amz-Function-Error: Unhandled", "x-amz-function-error:"})
+    @Contract("2.2")
+    void theErrorHeaderCountsWithAnyValue(String header) {
+        assertThat(outcomeOf(Answer.of(200, "null", header)).kind()).isEqualTo(Kind.FUNCTION_ERROR);
+    }
+
+    @Test
+    void anEmptyAnswerOfSamIsAnErrorUnlessItIsAllowed() {
+        assertThat(outcomeOf(Answer.of(200, "", "Server: Werkzeug/3.1.3")).reason())
+                .contains("allowEmptyAnswer: true");
+        assertThat(invoke(new Target(endpoint.url(), null, LONG, true)).join().kind())
+                .isEqualTo(Kind.SUCCESS);
+    }
+
+    @Test
+    void anErrorIsFoundBehindAHugeMessageAndItsReasonIsShort() {
+        Outcome outcome = outcomeOf(Answer.ok("{\"errorMessage\":\"" + LARGE + "\",\"errorType\":\"T\"}"));
+
+        assertThat(outcome.reason()).startsWith("T: xxx").hasSizeLessThanOrEqualTo(500);
+    }
+
+    @Test
+    void anEndpointThatRefusesOrIsForbiddenIsNotReached() {
+        try (FunctionEndpoint late = FunctionEndpoint.notStarted()) {
+            Target target = target(late.url().replace("//", "//user:secret@"), LONG);
+            Outcome refused = invoke(target).join();
+            assertThat(refused.kind()).isEqualTo(Kind.NOT_REACHED);
+            assertThat(refused.reason()).contains("connection refused").doesNotContain("secret");
+
+            late.start();
+            assertThat(invoke(target).join().kind()).isEqualTo(Kind.SUCCESS);
+        }
+        Outcome forbidden = invoke(target("http://192.0.2.1/invocations", LONG)).join();
+        assertThat(forbidden.kind()).isEqualTo(Kind.NOT_REACHED);
+        assertThat(forbidden.reason()).contains("POLYQUEUE_PUSH_HOSTS");
+    }
+
+    /** The TLS handshake is never answered. */
+    @Test
+    void theFunctionsTimeoutDoesNotRunWhileConnecting() throws IOException {
+        invoker = invoker(SHORT, LONG);
+        try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Outcome outcome = invoke(target("https://127.0.0.1:" + deaf.getLocalPort(), Duration.ofMillis(1)))
+                    .join();
+
+            assertThat(outcome.kind()).isEqualTo(Kind.NOT_REACHED);
+            assertThat(outcome.reason()).endsWith("no connection within 500 ms");
+        }
+    }
+
+    @Test
+    void aClosedConnectionIsAFunctionErrorOnlyOnceTheEndpointHasAnswered() {
+        assertThat(outcomeOf(Answer.closed()).kind()).isEqualTo(Kind.NOT_REACHED);
+        assertThat(outcomeOf(Answer.reset()).kind()).isEqualTo(Kind.NOT_REACHED);
+        assertThat(outcomeOf(Answer.ok("null")).kind()).isEqualTo(Kind.SUCCESS);
+        assertThat(outcomeOf(Answer.closed()).kind()).isEqualTo(Kind.FUNCTION_ERROR);
+        assertThat(outcomeOf(Answer.reset()).kind()).isEqualTo(Kind.FUNCTION_ERROR);
+    }
+
+    /** The endpoint offers to keep the connection, and closes it just when the next request arrives. */
+    @Test
+    void noConnectionIsReusedSoNoneCanBeStale() {
+        Answer keptAlive = Answer.raw("HTTP/1.1 200 OK\r\nConnection: keep-alive\r\nContent-Length: 4\r\n\r\nnull")
+                .then(connection -> connection.getInputStream().read());
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(outcomeOf(keptAlive).kind()).isEqualTo(Kind.SUCCESS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nnull",
+                "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nnull\r\n",
+                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n",
+                "SSH-2.0-OpenSSH\r\n\r\n"
+            })
+    void anAnswerThatIsCutOffOrNotHttpIsAFunctionError(String answer) {
+        assertThat(outcomeOf(Answer.raw(answer)).kind()).isEqualTo(Kind.FUNCTION_ERROR);
+    }
+
+    @Test
+    void anAnswerMayEndWithItsConnection() {
+        assertThat(outcomeOf(Answer.raw("HTTP/1.0 200 OK\r\n\r\n" + LARGE)).body())
+                .hasSize(LARGE.length());
+    }
+
+    @Test
+    void anAnswerMayHaveSixMebibytesAndAHundredBytes() {
+        String largest = "x".repeat(6 * 1024 * 1024 + 100);
+
+        assertThat(outcomeOf(Answer.ok(largest)).body().length).isEqualTo(largest.length());
+        assertThat(outcomeOf(Answer.ok(largest + "x")).reason()).contains("larger than 6291556 bytes");
+    }
+
+    @Test
+    void largeAnswersTakeTurnsAndAStalledOneDelaysNoOtherUrl() throws InterruptedException {
+        CountDownLatch stalled = new CountDownLatch(1);
+        CountDownLatch resume = new CountDownLatch(1);
+        String most = "x".repeat(6 << 20); // more than the sockets buffer, so it is being read when the write returns
+        endpoint.answering(Answer.raw("HTTP/1.0 200 OK\r\n\r\n" + most).then(connection -> {
+            stalled.countDown();
+            resume.await();
+        }));
+        CompletableFuture<Outcome> first = invoke(target(endpoint.url(), LONG));
+        stalled.await();
+        endpoint.answering(Answer.ok(LARGE));
+        List<CompletableFuture<Outcome>> waiting = Stream.generate(() -> invoke(target(endpoint.url(), LONG)))
+                .limit(3)
+                .toList();
+        endpoint.awaitInvocations(4);
+
+        assertThat(invoke(target(endpoint.url("other"), LONG)).join().body()).hasSize(LARGE.length());
+        assertThat(outcomeOf(Answer.ok("small")).kind()).isEqualTo(Kind.SUCCESS);
+        assertThat(waiting).noneMatch(CompletableFuture::isDone);
+
+        resume.countDown();
+        assertThat(first.join().kind()).isEqualTo(Kind.SUCCESS);
+        assertThat(waiting).allMatch(outcome -> outcome.join().body().length == LARGE.length());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"function,,1", "handler,,5", "function,3,3"})
+    @Contract(value = "2.3", evidence = Evidence.REPORTED)
+    void theNameFunctionHasOnePlaceUnlessMoreAreDeclared(String name, Integer declared, int places) {
+        Target target = new Target(endpoint.url(name), declared, LONG, false);
+
+        assertThat(IntStream.range(0, 10).mapToObj(account -> invoker.awaitPlace("" + account, target)))
+                .filteredOn(CompletableFuture::isDone)
+                .hasSize(places);
+    }
+
+    @Test
+    void placesAreGrantedInOrderAndACancelledRequestTakesNone() {
+        Place held = place().join();
+        List<Integer> order = new ArrayList<>();
+        place().cancel(false);
+        for (int i = 0; i < 20_000; i++) {
+            int number = i;
+            var unused = place().thenAccept(place -> {
+                order.add(number);
+                place.close();
+            });
+        }
+        assertThat(order).isEmpty();
+
+        held.close();
+
+        assertThat(order).hasSize(20_000).isSorted();
+    }
+
+    @Test
+    void theLowerOfTwoLimitsHolds() {
+        Target wide = new Target(endpoint.url("function"), 5, LONG, false);
+        Place first = invoker.awaitPlace(ACCOUNT, wide).join();
+        CompletableFuture<Place> narrow = place();
+        CompletableFuture<Place> last = invoker.awaitPlace(ACCOUNT, wide);
+        assertThat(narrow).isNotDone();
+
+        first.close();
+
+        assertThat(narrow).isDone();
+        assertThat(last).isNotDone();
+    }
+
+    @Test
+    void afterTheTimeoutThePlaceStaysTakenUntilTheEndpointAnswers() {
+        CountDownLatch finish = new CountDownLatch(1);
+        endpoint.handling(invocation -> {
+            finish.await();
+            return Answer.ok(LARGE);
+        });
+        CompletableFuture<Place> next = afterATimeout();
+        assertThat(next).isNotDone();
+
+        finish.countDown();
+
+        await().until(next::isDone);
+    }
+
+    @Test
+    void aResetOfItsAccountFreesThePlaceOfAnInvocationThatHasTimedOut() {
+        endpoint.answering(Answer.silent());
+        CompletableFuture<Place> next = afterATimeout();
+        invoker.reset(List.of("another"));
+        assertThat(next).isNotDone();
+
+        invoker.reset(List.of(ACCOUNT));
+
+        await().until(() -> next.isDone() && endpoint.openConnections() == 0);
+    }
+
+    @Test
+    void aResetLeavesThePlaceToAFunctionThatIsStillWithinItsTimeout() {
+        endpoint.answering(Answer.silent());
+        var unused = invoke(target(endpoint.url("function"), LONG));
+        endpoint.awaitInvocations(1);
+
+        invoker.reset(List.of(ACCOUNT));
+
+        assertThat(place()).isNotDone();
+    }
+
+    @Test
+    void noPlaceIsHeldBeyondTheMaximumDuration() {
+        invoker = invoker(Duration.ofSeconds(20), Duration.ofSeconds(3));
+        endpoint.answering(Answer.silent());
+
+        CompletableFuture<Place> next = afterATimeout();
+
+        await().until(() -> next.isDone() && endpoint.openConnections() == 0);
+    }
+
+    @Test
+    void anEventThatIsNeverReadIsGivenUpAtTheTimeout() throws IOException {
+        try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Target target = new Target("http://127.0.0.1:" + deaf.getLocalPort(), 1, SHORT, false);
+            Place place = invoker.awaitPlace(ACCOUNT, target).join();
+
+            assertThat(place.invoke(() -> new byte[32 << 20]).join().reason()).contains("Timeout");
+            await().until(invoker.awaitPlace(ACCOUNT, target)::isDone);
+        }
+    }
+
+    @Test
+    void aSuspendedClientEndsInvocationsAndStartsNone() {
+        endpoint.answering(Answer.silent());
+        CompletableFuture<Outcome> running = invoke(target(endpoint.url("function"), LONG));
+        endpoint.awaitInvocations(1);
+
+        client.suspend();
+
+        assertThat(running.join().kind()).isEqualTo(Kind.FUNCTION_ERROR);
+        assertThat(invoke(target(endpoint.url("function"), LONG)).join().kind()).isEqualTo(Kind.NOT_REACHED);
+        await().until(() -> endpoint.openConnections() == 0);
+        assertThat(endpoint.connections()).isOne();
+    }
+
+    @Test
+    void aDryRunSaysWhyItFailed() {
+        assertThat(invoker.dryRun(endpoint.url()).join()).isEmpty();
+        assertThat(endpoint.invocations()).isEmpty();
+        try (FunctionEndpoint late = FunctionEndpoint.notStarted()) {
+            assertThat(invoker.dryRun(late.url()).join()).contains("connection refused");
+        }
+    }
+
+    /** Lets an invocation time out, and asks for its place. */
+    private CompletableFuture<Place> afterATimeout() {
+        Outcome outcome =
+                invoke(target(endpoint.url("function"), Duration.ofSeconds(2))).join();
+        assertThat(outcome.kind()).isEqualTo(Kind.FUNCTION_ERROR);
+        assertThat(outcome.reason()).contains("Timeout of 2000 ms");
+        return place();
+    }
+
+    private CompletableFuture<Place> place() {
+        return invoker.awaitPlace(ACCOUNT, target(endpoint.url("function"), LONG));
+    }
+
+    private Outcome outcomeOf(Answer answer) {
+        endpoint.answering(answer);
+        return invoke(target(endpoint.url(), LONG)).join();
+    }
+
+    private CompletableFuture<Outcome> invoke(Target target) {
+        return invoker.awaitPlace(ACCOUNT, target)
+                .thenCompose(place -> place.invoke(() -> "{}".getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static Target target(String url, Duration timeout) {
+        return new Target(url, null, timeout, false);
+    }
+
+    private Invoker invoker(Duration connectTimeout, Duration maxDuration) {
+        return new Invoker(
+                client, new InvokeSettings(connectTimeout, maxDuration), new MemoryBudget(MemoryBudget.MIN_BYTES));
+    }
+}
