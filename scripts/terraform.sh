@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs the Terraform providers of Oracle and AWS against a server without keys, with the configurations in examples/terraform:
 # apply, empty plan, change, empty plan, import, destroy. Each run has an account of its own.
-#   scripts/terraform.sh [endpoint, by default http://localhost:9324] [oci] [aws] [sns]
+#   scripts/terraform.sh [endpoint, by default http://localhost:9324] [oci] [aws] [sns] [lambda]
+#   For lambda, the server needs POLYQUEUE_LAMBDA_ENDPOINT. Nothing needs to listen there
 #   TERRAFORM            the program; by default tofu or terraform, whichever is installed
 #   TERRAFORM_PROVIDERS  a directory with providers that are installed already, at any depth, such as an environment with
 #                        conda-forge's terraform-provider-oci and terraform-provider-aws. By default, "init" downloads them
@@ -16,11 +17,11 @@ endpoint=http://localhost:9324 providers=()
 for argument; do
   case $argument in
     http://* | https://*) endpoint=${argument%/} ;;
-    oci | aws | sns) providers+=("$argument") ;;
-    *) fail "$argument is neither an endpoint nor oci, aws or sns" ;;
+    oci | aws | sns | lambda) providers+=("$argument") ;;
+    *) fail "$argument is neither an endpoint nor oci, aws, sns or lambda" ;;
   esac
 done
-((${#providers[@]})) || providers=(oci aws sns)
+((${#providers[@]})) || providers=(oci aws sns lambda)
 terraform=${TERRAFORM:-$(command -v tofu || command -v terraform)} || fail 'neither tofu nor terraform is installed'
 installed=${TERRAFORM_PROVIDERS:+$(cd "$TERRAFORM_PROVIDERS" && pwd)}
 examples=$(cd "$(dirname "$0")/../examples/terraform" && pwd)
@@ -32,7 +33,7 @@ trap 'rm -rf "$scratch"' EXIT
 account=$(printf '9%05d%06d' "$RANDOM" "$RANDOM")
 export TF_IN_AUTOMATION=1 TF_INPUT=0 TF_VAR_account=$account TF_VAR_endpoint=$endpoint TF_VAR_changed=false
 export CLIENT_HOST_OVERRIDES=oci_queue.QueueAdminClient=$endpoint
-unset AWS_PROFILE AWS_SESSION_TOKEN
+unset AWS_PROFILE AWS_SESSION_TOKEN path
 
 # step <what> <command> <argument...>: shows the output only if the command fails
 step() {
@@ -115,9 +116,9 @@ run_oci() {
   expect 'queues that are left' '{"items":??}' "$(oci '/queues?lifecycleState=ACTIVE')"
 }
 
-# aws <service> <option of curl...>: a server without keys reads only the credential scope from a signature
+# aws <service> <option of curl...>: requests the path in $path, if any. A server without keys reads only the credential scope from a signature
 aws() {
-  curl -fsS --max-time 60 "$endpoint" "${@:2}" \
+  curl -fsS --max-time 60 "$endpoint${path:-}" "${@:2}" \
     -H "Authorization: AWS4-HMAC-SHA256 Credential=$account/20260101/us-east-1/$1/aws4_request, SignedHeaders=host, Signature=0"
 }
 
@@ -160,6 +161,33 @@ run_sns() {
 
   step destroy destroy -auto-approve
   expect 'topics that are left' '*<Topics/>*' "$(aws sns -d Action=ListTopics)"
+}
+
+mappings() {
+  path=/2015-03-31/event-source-mappings aws lambda
+}
+
+run_lambda() {
+  prepare hashicorp/aws
+  apply apply
+  local uuid
+  uuid=$(output uuid)
+  expect 'the state' Enabled "$(output state)"
+  expect tags '{"team":"shop","temporary":"yes"}' "$(output tags)"
+  expect 'the filter' '*"FilterCriteria":*' "$(mappings)"
+  expect 'the limit' '*"MaximumConcurrency":2*' "$(mappings)"
+
+  TF_VAR_changed=true
+  apply change
+  expect 'changes in place' "$uuid" "$(output uuid)"
+  expect 'the state' '*"State":"Disabled"*' "$(mappings)"
+  expect tags '{"team":"sales"}' "$(output tags)"
+  expect 'what was removed' '' "$(mappings | grep -oE 'FilterCriteria|ScalingConfig')"
+
+  import_again aws_lambda_event_source_mapping.billing "$uuid"
+
+  step destroy destroy -auto-approve
+  expect 'mappings that are left' '{"EventSourceMappings":??}' "$(mappings)"
 }
 
 for provider in "${providers[@]}"; do

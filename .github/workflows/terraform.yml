@@ -14,13 +14,16 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        provider: [oci, aws, sns]
+        provider: [oci, aws, sns, lambda]
     steps:
       - uses: actions/checkout@v7
       - uses: opentofu/setup-opentofu@v2
         with:
           tofu_wrapper: false
       - run: docker compose -f compose.embedded.yml up --detach --wait
+        env:
+          # A mapping needs a function with an endpoint. No message is sent, so nothing needs to listen there
+          POLYQUEUE_LAMBDA_ENDPOINT: http://localhost:9000
       - run: scripts/terraform.sh ${{ matrix.provider }}
       - run: docker compose -f compose.embedded.yml logs
         if: failure()

@@ -94,7 +94,7 @@ record Route(@Nullable Api api, RawRequest request) {
         return switch (api) {
             case SQS -> sqs(request);
             case SNS -> sns(request);
-            case OCI ->
+            case OCI, LAMBDA ->
                 List.of("POST", "PUT").contains(request.method())
                         ? request.withBody("application/json", "{}")
                         : request;

@@ -33,6 +33,7 @@ final class Signatures {
         Map<String, String> headers = switch (api) {
             case SQS -> aws("sqs", key, request, uri);
             case SNS -> aws(request.body().contains("GetCallerIdentity") ? "sts" : "sns", key, request, uri);
+            case LAMBDA -> aws("lambda", key, request, uri);
             case OCI -> oci(key, request, uri);
             case MNS ->
                 request.headers().containsKey("x-acs-version")

@@ -22,7 +22,7 @@ public enum SharedServer {
     WITH_CLOCKS(List::of),
 
     /** For tests that need a whole server. They take turns: see {@link UsesExclusiveServer}. */
-    EXCLUSIVE(() -> List.of("polyqueue.metrics.queues=10000")),
+    EXCLUSIVE(() -> List.of("polyqueue.metrics.queues=10000", "polyqueue.lambda.endpoint=" + SharedServer.NO_FUNCTION)),
 
     /** Verifies the signatures of all APIs, with keys in its settings. */
     SIGNED(() -> List.of(
@@ -39,6 +39,7 @@ public enum SharedServer {
     /** Has the keys and rights in {@code src/test/resources/shared-keys.yaml}. MNS accepts requests of any date. */
     WITH_RIGHTS(() -> List.of(
             "polyqueue.keys-file=" + keysFile(),
+            "polyqueue.lambda.endpoint=" + SharedServer.NO_FUNCTION,
             "polyqueue.mns.clock-skew-check=false",
             "polyqueue.push.hosts=localhost,192.0.2.0/24")),
 
@@ -65,6 +66,9 @@ public enum SharedServer {
             "polyqueue.forwarded-headers=true",
             "polyqueue.oci.region=sa-saopaulo-1",
             "polyqueue.push.hosts=0.0.0.0"));
+
+    /** An endpoint for functions at which nothing listens. */
+    public static final String NO_FUNCTION = "http://localhost:9";
 
     /** The lock of tests that move the clock of OCI Queue's default account on {@link #LIMITED}. */
     public static final String LIMITED_CLOCK = "the clock of the server with slow work requests";

@@ -52,12 +52,16 @@ public abstract class AwsCall extends ApiCall {
         return requestedAction().startsWith("List") || requestedAction().startsWith("Get");
     }
 
+    /** Whether the body is a form with parameters. */
+    protected boolean hasForm() {
+        return !isJsonProtocol() && ProtocolSignals.isForm(request());
+    }
+
     /** The parameters of the query string and of the form body, if any. They are parsed only once. */
     protected final QueryParameters query() {
         if (query == null) {
-            boolean hasForm = !isJsonProtocol() && ProtocolSignals.isForm(request());
             QueryParameters parsed =
-                    QueryParameters.of(request().query(), hasForm ? RequestBodies.decoded(request()) : NO_FORM);
+                    QueryParameters.of(request().query(), hasForm() ? RequestBodies.decoded(request()) : NO_FORM);
             if (!request().tryReserve(parsed.treeBytes())) {
                 throw new OverloadedException();
             }

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws;
 
+import dev.polyqueue.api.aws.action.LambdaActions;
 import dev.polyqueue.api.aws.action.SnsActions;
 import dev.polyqueue.api.aws.action.SqsPermissions;
 import dev.polyqueue.api.aws.auth.SigningSecret;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** The format of the access keys for SQS and SNS. */
+/** The format of the access keys for SQS, SNS and Lambda. */
 public final class AwsKeys implements KeyFormat<SigningSecret> {
 
     /** Named after the section of the keys file. */
@@ -24,7 +25,8 @@ public final class AwsKeys implements KeyFormat<SigningSecret> {
                     List.of("ChangeMessageVisibilityBatch", "DeleteMessageBatch", "SendMessageBatch"),
                     SqsPermissions.GRANTABLE,
                     SqsPermissions.OWNER_ONLY,
-                    SnsActions.SUPPORTED)
+                    SnsActions.SUPPORTED,
+                    LambdaActions.SUPPORTED)
             .flatMap(Collection::stream)
             .distinct()
             .sorted()

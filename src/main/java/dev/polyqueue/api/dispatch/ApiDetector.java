@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface ApiDetector {
 
+    /** Recognized by the version in the path. */
+    int LAMBDA = 40;
+
     /** Refuses all services of AWS but SQS. To serve another one, give its detector a lower number. */
     int OTHER_AWS_SERVICES = 50;
 

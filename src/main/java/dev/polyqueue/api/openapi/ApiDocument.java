@@ -6,6 +6,7 @@ import org.springdoc.core.models.GroupedOpenApi;
 public enum ApiDocument {
     SQS("Amazon SQS", "sqs"),
     SNS("Amazon SNS", "sns"),
+    LAMBDA("AWS Lambda", "lambda"),
     OCI_QUEUE("OCI Queue", "oci-queue"),
     MNS("Alibaba Cloud MNS", "mns"),
     MNS_MANAGEMENT("Alibaba Cloud MNS: management", "mns-open"),

@@ -3,13 +3,15 @@ package dev.polyqueue.api.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
+import dev.polyqueue.api.aws.action.LambdaActions;
 import dev.polyqueue.api.aws.action.SnsActions;
+import dev.polyqueue.api.dispatch.ApiHandlerMapping;
 import dev.polyqueue.testing.TestServer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.StringUtils;
 
-/** The documents of SQS and SNS describe exactly the actions that exist. Each other API has a {@code RoutesDescribedIT}. */
+/** The documents of SQS, SNS and Lambda describe exactly the actions that exist. Each other API has a {@code RoutesDescribedIT}. */
 class CompletenessIT {
 
     private static AwsActionHandlerMapping mapping(String service) {
@@ -26,6 +28,15 @@ class CompletenessIT {
         assertThat(mapping("sns").awsActions())
                 .filteredOn(action -> !action.equals(SnsActions.GET_CALLER_IDENTITY))
                 .containsExactlyInAnyOrderElementsOf(SnsActions.SUPPORTED);
+    }
+
+    @Test
+    void theLambdaDocumentAndTheKeysNameExactlyTheExistingActions() {
+        assertThat(TestServer.shared().bean("lambdaHandlerMapping", ApiHandlerMapping.class).actions())
+                .containsExactlyInAnyOrderElementsOf(LambdaActions.SUPPORTED)
+                .containsExactlyInAnyOrderElementsOf(Document.of(ApiDocument.LAMBDA).operations().stream()
+                        .map(Operation::id)
+                        .toList());
     }
 
     @Test

@@ -101,7 +101,7 @@ class ExamplesIT {
     static int rank(Operation operation) {
         return switch (operation.id()) {
             case "DeleteQueue", "DeleteTopic" -> 2;
-            case "DeleteConsumerGroup", "Unsubscribe", "removeFaults" -> 1;
+            case "DeleteConsumerGroup", "DeleteEventSourceMapping", "Unsubscribe", "removeFaults" -> 1;
             default -> 0;
         };
     }

@@ -134,7 +134,7 @@ final class FuzzClient {
     /** Whether an operation creates what others need, or at least deletes nothing. */
     private static boolean creates(ApiDocument name, Operation operation) {
         return switch (name) {
-            case SQS, SNS, OCI_QUEUE, MNS, MNS_MANAGEMENT ->
+            case SQS, SNS, LAMBDA, OCI_QUEUE, MNS, MNS_MANAGEMENT ->
                 !operation.id().startsWith("Delete") && !operation.id().equals("Unsubscribe");
             case CONSOLE -> operation.id().startsWith("add");
             case TEST_TOOLS, SERVER -> false;

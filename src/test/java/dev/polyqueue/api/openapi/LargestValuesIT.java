@@ -9,6 +9,7 @@ import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.protocol.Member;
 import dev.polyqueue.api.openapi.RequestTemplate.Slot;
 import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -90,7 +91,7 @@ class LargestValuesIT {
     @BeforeAll
     static void start() {
         TestDatabase database = TestPostgres.newDatabase();
-        server = ServerProcess.start(database, Map.of("POLYQUEUE_TEST_TOOLS", "true"), "-Xmx256m");
+        server = ServerProcess.start(database, Map.of("POLYQUEUE_TEST_TOOLS", "true", "POLYQUEUE_LAMBDA_ENDPOINT", SharedServer.NO_FUNCTION), "-Xmx256m");
         connection = new SingleConnectionDataSource(database.url(), database.user(), database.password(), true);
         selectLargeRows = new JdbcTemplate(connection)
                 .queryForList("SELECT relid::regclass::text FROM pg_stat_user_tables", String.class).stream()

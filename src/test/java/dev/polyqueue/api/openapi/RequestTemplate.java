@@ -234,7 +234,7 @@ record RequestTemplate(
             case OCI_QUEUE -> 512 << 10;
             case MNS -> 1 << 20;
             case MNS_MANAGEMENT -> 128 << 10;
-            case SQS, SNS, CONSOLE, TEST_TOOLS, SERVER -> ApiRequest.MAX_BODY_BYTES;
+            case SQS, SNS, LAMBDA, CONSOLE, TEST_TOOLS, SERVER -> ApiRequest.MAX_BODY_BYTES;
         };
     }
 }

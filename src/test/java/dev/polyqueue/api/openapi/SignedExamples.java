@@ -52,6 +52,9 @@ final class SignedExamples {
             signed.add(signForAws(service, example, AuthLocation.HEADER));
             signed.add(signForAws(service, example, AuthLocation.QUERY_STRING));
         }
+        for (String example : FuzzClient.examples(ApiDocument.LAMBDA)) {
+            signed.add(signForAws("lambda", example, AuthLocation.HEADER));
+        }
         for (String example : FuzzClient.examples(ApiDocument.OCI_QUEUE)) {
             signed.add(signForOci(example));
         }

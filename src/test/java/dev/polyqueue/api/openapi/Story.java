@@ -12,6 +12,7 @@ abstract class Story {
         return switch (document) {
             case SQS -> new SqsStory();
             case SNS -> new SnsStory(caller);
+            case LAMBDA -> new LambdaStory(caller);
             case OCI_QUEUE -> new OciStory(caller);
             case MNS, MNS_MANAGEMENT -> new MnsStory();
             case CONSOLE, TEST_TOOLS, SERVER -> new AdminStory(caller);

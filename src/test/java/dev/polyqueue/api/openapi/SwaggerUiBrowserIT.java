@@ -79,6 +79,7 @@ class SwaggerUiBrowserIT {
                         new Step("Queues", "SetQueueAttributes", 200),
                         new Step("Messages", "SendMessage", 200));
             case SNS -> List.of(new Step("Topics", "CreateTopic", 200), new Step("Messages", "Publish", 200));
+            case LAMBDA -> List.of(new Step("Event_source_mappings", "ListEventSourceMappings", 200));
             case OCI_QUEUE ->
                 List.of(
                         new Step("Queues", "CreateQueue", 202),

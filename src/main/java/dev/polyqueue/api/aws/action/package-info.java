@@ -1,5 +1,5 @@
 /**
- * The action names of SQS and SNS. One access key grants actions of both, and a request may identify its API only by
+ * The action names of SQS, SNS and Lambda. One access key grants actions of all, and a request may identify its API only by
  * its action.
  */
 @NullMarked

@@ -37,6 +37,12 @@ public enum AwsError {
             "This request is for the AWS service %s, but Polyqueue has only SQS and SNS. Run another emulator beside it: "
                     + "set AWS_ENDPOINT_URL to that one, "
                     + "and AWS_ENDPOINT_URL_SQS and AWS_ENDPOINT_URL_SNS to Polyqueue."),
+    LAMBDA_OPERATION_NOT_SUPPORTED(
+            AwsErrorShape.SERVICE_NOT_SUPPORTED,
+            "This request is for the AWS service lambda, but Polyqueue runs no functions. It has only event source "
+                    + "mappings with their tags, and the calls with which scripts create a function. To invoke a "
+                    + "function, call its own endpoint. For anything else, run another emulator beside Polyqueue, "
+                    + "and set AWS_ENDPOINT_URL_LAMBDA to that one."),
     PAGE_NOT_ALLOWED(AwsErrorShape.ACCESS_DENIED, "Access to the resource %s is denied. %s."),
     NOT_AUTHORIZED(AwsErrorShape.ACCESS_DENIED, "User: %s is not authorized to perform: %s on resource: %s %s");
 

@@ -72,6 +72,9 @@ final class AwsJsonMapper {
         if (type == String.class || type == Integer.class) {
             return type == String.class ? "a String" : "an Integer";
         }
+        if (type == Boolean.class) {
+            return "a Boolean";
+        }
         return Map.class.isAssignableFrom(type) ? "a Map" : "a List";
     }
 

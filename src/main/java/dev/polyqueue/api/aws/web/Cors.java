@@ -31,10 +31,13 @@ public final class Cors {
     public static final List<HttpMethod> METHODS =
             List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS, HttpMethod.POST);
 
+    /** Lambda needs more methods than SQS and SNS. */
+    private static final String METHODS_OF_PAGES = "GET, HEAD, OPTIONS, POST, PUT, DELETE";
+
     private static final String HEADERS = "authorization, content-type, x-amz-content-sha256, x-amz-date, "
             + "x-amz-security-token, x-amz-target, x-amz-user-agent, x-amzn-query-mode, x-amzn-trace-id, "
             + "amz-sdk-invocation-id, amz-sdk-request";
-    private static final String EXPOSED_HEADERS = "x-amzn-RequestId, x-amzn-query-error, Date";
+    private static final String EXPOSED_HEADERS = "x-amzn-RequestId, x-amzn-query-error, x-amzn-ErrorType, Date";
     private static final String ONE_DAY_SECONDS = "86400";
 
     private final List<String> origins;
@@ -88,7 +91,7 @@ public final class Cors {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HttpHeaders.ALLOW, methods);
         if (origin != null && allows(origin)) {
-            headers.put(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, methods);
+            headers.put(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, METHODS_OF_PAGES);
             headers.put(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, wanted == null ? HEADERS : wanted);
             headers.put(HttpHeaders.ACCESS_CONTROL_MAX_AGE, ONE_DAY_SECONDS);
         }

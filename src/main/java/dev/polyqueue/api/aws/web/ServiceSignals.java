@@ -15,6 +15,9 @@ public final class ServiceSignals {
     public static final String SNS = "sns";
     public static final String STS = "sts";
 
+    /** Counts among the other services, because the server recognizes the few operations that it has by their paths. */
+    public static final String LAMBDA = "lambda";
+
     private static final Set<String> SERVED = Set.of(SQS, SNS, STS);
     private static final String S3 = "s3";
 

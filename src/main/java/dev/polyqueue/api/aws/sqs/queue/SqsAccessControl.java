@@ -81,9 +81,22 @@ public class SqsAccessControl {
      * queue needs this right too, or it would bypass the check.
      */
     public void checkSend(AwsCaller caller, QueueKey destination) {
-        checkIdentity(caller, SEND, destination);
-        if (caller.signer() != null && QueueNames.canExist(destination)) {
-            queues.find(destination).ifPresent(queue -> checkPolicy(caller, SEND, queue));
+        checkOnBehalf(caller, SEND, destination);
+    }
+
+    /**
+     * Checks that the caller may receive and delete the messages of a queue, which need not exist. Making the server
+     * consume them needs these rights too, or it would bypass the checks.
+     */
+    public void checkConsume(AwsCaller caller, QueueKey source) {
+        checkOnBehalf(caller, "ReceiveMessage", source);
+        checkOnBehalf(caller, "DeleteMessage", source);
+    }
+
+    private void checkOnBehalf(AwsCaller caller, String action, QueueKey key) {
+        checkIdentity(caller, action, key);
+        if (caller.signer() != null && QueueNames.canExist(key)) {
+            queues.find(key).ifPresent(queue -> checkPolicy(caller, action, queue));
         }
     }
 

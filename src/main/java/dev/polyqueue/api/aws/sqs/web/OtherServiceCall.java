@@ -34,7 +34,9 @@ final class OtherServiceCall extends SqsCall {
 
     @Override
     protected RuntimeException noSuchOperation() {
-        return AwsError.SERVICE_NOT_SUPPORTED.exception(service);
+        return service.equals(ServiceSignals.LAMBDA)
+                ? AwsError.LAMBDA_OPERATION_NOT_SUPPORTED.exception()
+                : AwsError.SERVICE_NOT_SUPPORTED.exception(service);
     }
 
     @Override

@@ -49,7 +49,7 @@ class OtherServicesIT {
                     .hasSize(15)
                     .allSatisfy(line -> assertThat(line)
                             .matches("(\\w+) ServiceNotSupported 0 This request is for the AWS service \\1, "
-                                    + ".*AWS_ENDPOINT_URL_SQS.*"));
+                                    + ".*AWS_ENDPOINT_URL_(SQS|LAMBDA).*"));
             assertThat(SdkClients.attributes(sqs, queue)).doesNotContainKey(QueueAttributeName.POLICY);
         }
     }

@@ -1,0 +1,25 @@
+package dev.polyqueue.api.aws.action;
+
+import java.util.Set;
+
+/** The names of the operations of Lambda that the server has (Lambda contract section 6). */
+public final class LambdaActions {
+
+    public static final Set<String> SUPPORTED = Set.of(
+            "AddPermission",
+            "CreateEventSourceMapping",
+            "CreateFunction",
+            "DeleteEventSourceMapping",
+            "GetEventSourceMapping",
+            "GetFunction",
+            "GetFunctionConfiguration",
+            "ListEventSourceMappings",
+            "ListTags",
+            "TagResource",
+            "UntagResource",
+            "UpdateEventSourceMapping",
+            "UpdateFunctionCode",
+            "UpdateFunctionConfiguration");
+
+    private LambdaActions() {}
+}

@@ -1,0 +1,25 @@
+package dev.polyqueue.api.aws.lambda.web;
+
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.dispatch.ApiDetector;
+import dev.polyqueue.api.dispatch.ApiHandlerMapping;
+import dev.polyqueue.engine.queue.Api;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+
+/** The beans that recognize Lambda requests and route them to their controller methods. */
+@Configuration(proxyBeanMethods = false)
+class LambdaApiConfiguration {
+
+    @Bean
+    ApiHandlerMapping lambdaHandlerMapping() {
+        return new ApiHandlerMapping(Api.LAMBDA);
+    }
+
+    @Bean
+    @Order(ApiDetector.LAMBDA)
+    ApiDetector lambdaDetector(AwsSettings settings) {
+        return request -> LambdaCall.detect(request, settings);
+    }
+}
