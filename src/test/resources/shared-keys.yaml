@@ -3,6 +3,11 @@ sqs:
   - {id: OWNER, secret: secret}
   - {id: TEAM, secret: secret, queues: [team-*]}
   - {id: MANAGER, secret: secret, actions: [CreateQueue, SetQueueAttributes, StartMessageMoveTask]}
+  - {id: MAPPER, secret: secret, actions: ['*EventSourceMapping']}
+  - {id: RECEIVING_MAPPER, secret: secret, actions: ['*EventSourceMapping', ReceiveMessage]}
+  - {id: DELETING_MAPPER, secret: secret, actions: ['*EventSourceMapping', DeleteMessage]}
+  - {id: CONSUMING_MAPPER, secret: secret, actions: ['*EventSourceMapping', ReceiveMessage, DeleteMessage]}
+  - {id: STRANGER, secret: secret, account: '777777777777'}
 oci:
   - {id: t/owner/f, publicKeyFile: oci.pem}
   - {id: t/team/f, publicKeyFile: oci.pem, queues: [team-*]}

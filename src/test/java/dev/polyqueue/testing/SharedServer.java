@@ -43,11 +43,12 @@ public enum SharedServer {
             "polyqueue.mns.clock-skew-check=false",
             "polyqueue.push.hosts=localhost,192.0.2.0/24")),
 
-    /** Has public base URLs, and the opposite of the default in the settings for strictness. */
+    /** Has public base URLs, an endpoint for all functions, and the opposite of the default in the settings for strictness. */
     STRICT(() -> List.of(
             "polyqueue.sqs.strict=true",
             "polyqueue.aws.public-base-url=https://q.example/queues/",
             "polyqueue.sns.enforce-queue-policies=true",
+            "polyqueue.lambda.endpoint=" + SharedServer.NO_FUNCTION,
             "polyqueue.oci.public-base-url=https://queues.example/oci/",
             "polyqueue.mns.account=42",
             "polyqueue.mns.region=cn-test",

@@ -1,0 +1,88 @@
+package dev.polyqueue.api.aws.lambda.conformance;
+
+import static dev.polyqueue.api.aws.lambda.conformance.Management.MAPPINGS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.testing.Contract;
+import java.net.http.HttpResponse;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Checks what the SDK hides, or would not send. */
+@Contract("6")
+class ManagementWireIT {
+
+    private final Management lambda = Management.newAccount();
+
+    private String mapping() {
+        return "{\"FunctionName\":\"billing\",\"EventSourceArn\":\"%s\"}"
+                .formatted(lambda.aws().queue());
+    }
+
+    private static JsonNode json(HttpResponse<String> response) {
+        return JsonMapper.shared().readTree(response.body());
+    }
+
+    @Test
+    void olderClientsEndThePathWithASlashAndSendNoContentType() {
+        HttpResponse<String> created = lambda.send("POST", MAPPINGS + "/", mapping());
+
+        assertThat(created.statusCode()).isEqualTo(202);
+        assertThat(created.headers().firstValue("Content-Type")).hasValue("application/json");
+        assertThat(json(created).get("LastModified").isNumber()).isTrue();
+        assertThat(json(lambda.send("GET", MAPPINGS + "/", "")).at("/EventSourceMappings/0/UUID"))
+                .isEqualTo(json(created).get("UUID"));
+    }
+
+    @Test
+    void anErrorHasItsTypeInAHeaderAndSpellsItsMessageByStatus() {
+        HttpResponse<String> invalid = lambda.send("GET", MAPPINGS + "?MaxItems=many", "");
+        HttpResponse<String> notFound = lambda.send("GET", MAPPINGS + "/" + UUID.randomUUID(), "");
+
+        assertThat(invalid.headers().firstValue("x-amzn-ErrorType")).hasValue("InvalidParameterValueException");
+        assertThat(json(invalid).propertyNames()).containsExactly("Type", "message");
+        assertThat(json(invalid).get("Type").stringValue()).isEqualTo("User");
+        assertThat(notFound.headers().firstValue("x-amzn-ErrorType")).hasValue("ResourceNotFoundException");
+        assertThat(json(notFound).propertyNames()).containsExactly("Type", "Message");
+    }
+
+    @Test
+    @Contract(value = "6", evidence = Contract.Evidence.ASSUMED)
+    void aMemberOfTheWrongTypeIsRefused() {
+        HttpResponse<String> refused = lambda.send("POST", MAPPINGS, mapping().replace("}", ",\"BatchSize\":[]}"));
+
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(Management.uuids(lambda.client())).isEmpty();
+    }
+
+    @Test
+    @Contract({})
+    void thePathOfThePublicBaseUrlMayPrecedeThePath() {
+        assertThat(lambda.send("GET", "/queues" + MAPPINGS, "").body()).isEqualTo("{\"EventSourceMappings\":[]}");
+    }
+
+    @Test
+    @Contract({})
+    void aWebPageCannotCreateAMapping() {
+        HttpResponse<String> refused = lambda.send("POST", MAPPINGS, mapping(), "Origin", "https://evil.example");
+
+        assertThat(refused.statusCode()).isEqualTo(403);
+        assertThat(Management.uuids(lambda.client())).isEmpty();
+    }
+
+    @Test
+    @Contract({})
+    void aTestCanInjectAnErrorOfLambda() {
+        HttpResponse<String> fault = lambda.send(
+                "POST",
+                "/_polyqueue/faults?account=" + lambda.aws().account,
+                "{\"action\":\"ListEventSourceMappings\",\"error\":\"ResourceConflictException\"}",
+                "Content-Type",
+                "application/json");
+
+        assertThat(fault.statusCode()).as(fault.body()).isEqualTo(201);
+        Management.assertError(409, "ResourceConflictException", lambda.client()::listEventSourceMappings);
+    }
+}
