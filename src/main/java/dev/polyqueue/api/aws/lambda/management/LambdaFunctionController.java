@@ -1,0 +1,73 @@
+package dev.polyqueue.api.aws.lambda.management;
+
+import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.engine.queue.Api;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+
+/**
+ * The operations that init scripts call before they create a mapping. They succeed for a function with an endpoint, and
+ * store nothing. For any other function, CreateFunction fails with 400, and the others with 404.
+ */
+@ApiController(Api.LAMBDA)
+@RequestMapping("/2015-03-31/functions")
+class LambdaFunctionController {
+
+    record CreateFunctionRequest(@Nullable String functionName) {}
+
+    /** Any JSON object. */
+    record IgnoredRequest() {}
+
+    record GetFunctionResult(FunctionConfiguration configuration) {}
+
+    record AddPermissionResult(String statement) {}
+
+    private final LambdaFunctionService functions;
+
+    LambdaFunctionController(LambdaFunctionService functions) {
+        this.functions = functions;
+    }
+
+    @PostMapping
+    @ResponseStatus(HttpStatus.CREATED)
+    FunctionConfiguration createFunction(@RequestBody CreateFunctionRequest request, AwsCaller caller) {
+        return functions.create(request.functionName(), caller);
+    }
+
+    @GetMapping("/{name}")
+    GetFunctionResult getFunction(@PathVariable String name, AwsCaller caller) {
+        return new GetFunctionResult(functions.get(name, caller));
+    }
+
+    @GetMapping("/{name}/configuration")
+    FunctionConfiguration getFunctionConfiguration(@PathVariable String name, AwsCaller caller) {
+        return functions.get(name, caller);
+    }
+
+    @PutMapping("/{name}/configuration")
+    FunctionConfiguration updateFunctionConfiguration(
+            @PathVariable String name, @RequestBody IgnoredRequest request, AwsCaller caller) {
+        return functions.update(name, caller);
+    }
+
+    @PutMapping("/{name}/code")
+    FunctionConfiguration updateFunctionCode(
+            @PathVariable String name, @RequestBody IgnoredRequest request, AwsCaller caller) {
+        return functions.update(name, caller);
+    }
+
+    @PostMapping("/{name}/policy")
+    @ResponseStatus(HttpStatus.CREATED)
+    AddPermissionResult addPermission(
+            @PathVariable String name, @RequestBody AddPermissionRequest request, AwsCaller caller) {
+        return new AddPermissionResult(request.statement(functions.get(name, caller).functionArn()));
+    }
+}

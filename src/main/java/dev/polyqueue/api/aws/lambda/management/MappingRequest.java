@@ -1,0 +1,73 @@
+package dev.polyqueue.api.aws.lambda.management;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.lambda.LambdaError;
+import dev.polyqueue.api.aws.lambda.mapping.MappingMembers;
+import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.FilterCriteria;
+import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.MetricsConfig;
+import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ProvisionedPollerConfig;
+import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ScalingConfig;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The body of CreateEventSourceMapping, and of UpdateEventSourceMapping, which ignores the source and the tags. */
+record MappingRequest(
+        @Nullable String functionName,
+        @Nullable String eventSourceArn,
+        Map<String, String> tags,
+        @Nullable Boolean enabled,
+        @Nullable Integer batchSize,
+        @Nullable Integer maximumBatchingWindowInSeconds,
+        @JsonSetter(nulls = Nulls.SET) @Nullable List<String> functionResponseTypes,
+        @Nullable FilterCriteria filterCriteria,
+        @Nullable ScalingConfig scalingConfig,
+        @JsonProperty("KMSKeyArn") @Nullable String kmsKeyArn,
+        @Nullable MetricsConfig metricsConfig,
+        @Nullable ProvisionedPollerConfig provisionedPollerConfig,
+        @JsonAnySetter Map<String, JsonNode> others) {
+
+    /** The members for streams, Kafka, Amazon MQ and DocumentDB. */
+    private static final List<String> NOT_FOR_SQS = List.of(
+            "AmazonManagedKafkaEventSourceConfig",
+            "BisectBatchOnFunctionError",
+            "DestinationConfig",
+            "DocumentDBEventSourceConfig",
+            "LoggingConfig",
+            "MaximumRecordAgeInSeconds",
+            "MaximumRetryAttempts",
+            "ParallelizationFactor",
+            "Queues",
+            "SelfManagedEventSource",
+            "SelfManagedKafkaEventSourceConfig",
+            "SourceAccessConfigurations",
+            "StartingPosition",
+            "StartingPositionTimestamp",
+            "Topics",
+            "TumblingWindowInSeconds");
+
+    /** @throws AwsException if a member for another kind of source has a value */
+    MappingMembers members() {
+        for (String name : NOT_FOR_SQS) {
+            JsonNode value = others.get(name);
+            if (value != null && !value.isNull() && !(value.isContainer() && value.isEmpty())) {
+                throw LambdaError.NOT_FOR_SQS.exception(name);
+            }
+        }
+        return new MappingMembers(
+                enabled,
+                batchSize,
+                maximumBatchingWindowInSeconds,
+                functionResponseTypes,
+                filterCriteria,
+                scalingConfig,
+                kmsKeyArn,
+                metricsConfig,
+                provisionedPollerConfig);
+    }
+}
