@@ -113,3 +113,9 @@ console:
   - action: addSubscription
     parameters: {api: SNS, topic: largest-console}
     body: {queue: peeked..., deadLetterQueue: failed..., FilterPolicy: '{"kind":["order"]}...'}
+lambda:
+  - action: UpdateEventSourceMapping
+    body:
+      FunctionName: 'billing:live...'
+      KMSKeyArn: 'arn:aws:kms:us-east-1:000000000000:key/1...'
+      MetricsConfig: {Metrics: [EventCount...]}

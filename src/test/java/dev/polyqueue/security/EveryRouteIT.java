@@ -198,7 +198,7 @@ class EveryRouteIT {
             Response response = withTooFewRights(route, route.request()).send(server.port());
             assertThat(response.header(PASSED)).as("%s", route).isEmpty();
             if (!route.request().method().equals("HEAD")) {
-                assertThat(response.text())
+                assertThat(response.header("x-amzn-ErrorType").orElseGet(response::text))
                         .containsAnyOf(
                                 "OperatorRequired", "AccessDenied", "AuthorizationError", "NotAuthorizedOrNotFound");
             }

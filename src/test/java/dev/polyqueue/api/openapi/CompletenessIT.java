@@ -32,7 +32,9 @@ class CompletenessIT {
 
     @Test
     void theLambdaDocumentAndTheKeysNameExactlyTheExistingActions() {
-        assertThat(TestServer.shared().bean("lambdaHandlerMapping", ApiHandlerMapping.class).actions())
+        assertThat(TestServer.shared()
+                        .bean("lambdaHandlerMapping", ApiHandlerMapping.class)
+                        .actions())
                 .containsExactlyInAnyOrderElementsOf(LambdaActions.SUPPORTED)
                 .containsExactlyInAnyOrderElementsOf(Document.of(ApiDocument.LAMBDA).operations().stream()
                         .map(Operation::id)

@@ -91,7 +91,10 @@ class LargestValuesIT {
     @BeforeAll
     static void start() {
         TestDatabase database = TestPostgres.newDatabase();
-        server = ServerProcess.start(database, Map.of("POLYQUEUE_TEST_TOOLS", "true", "POLYQUEUE_LAMBDA_ENDPOINT", SharedServer.NO_FUNCTION), "-Xmx256m");
+        server = ServerProcess.start(
+                database,
+                Map.of("POLYQUEUE_TEST_TOOLS", "true", "POLYQUEUE_LAMBDA_ENDPOINT", SharedServer.NO_FUNCTION),
+                "-Xmx256m");
         connection = new SingleConnectionDataSource(database.url(), database.user(), database.password(), true);
         selectLargeRows = new JdbcTemplate(connection)
                 .queryForList("SELECT relid::regclass::text FROM pg_stat_user_tables", String.class).stream()

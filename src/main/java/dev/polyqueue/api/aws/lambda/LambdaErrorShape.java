@@ -6,7 +6,10 @@ import dev.polyqueue.api.aws.error.ErrorShape;
 public enum LambdaErrorShape implements ErrorShape {
     INVALID_PARAMETER_VALUE("InvalidParameterValueException", 400),
     RESOURCE_NOT_FOUND("ResourceNotFoundException", 404),
-    RESOURCE_CONFLICT("ResourceConflictException", 409);
+    RESOURCE_CONFLICT("ResourceConflictException", 409),
+    REQUEST_TOO_LARGE("RequestTooLargeException", 413),
+    TOO_MANY_REQUESTS("TooManyRequestsException", 429),
+    SERVICE("ServiceException", 500);
 
     private final String code;
     private final int status;

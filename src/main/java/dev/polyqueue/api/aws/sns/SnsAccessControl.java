@@ -67,6 +67,21 @@ public class SnsAccessControl {
         }
     }
 
+    /**
+     * Checks that the caller's key may use a function that it makes a topic invoke. The function is that of the topic's
+     * account, and has no policy that could open it to another.
+     */
+    public void checkFunction(AwsCaller caller, TopicKey topic, String function) {
+        if (caller.signer() != null
+                && !(caller.account().equals(topic.account()) && caller.rights().allowsQueue(function))) {
+            throw SnsError.NOT_AUTHORIZED.exception(
+                    caller.arn(),
+                    caller.action(),
+                    TopicArn.of(topic),
+                    "because no identity-based policy allows the function " + function + " of the topic's account");
+        }
+    }
+
     /** Checks that the caller may use its action with a topic. */
     public void check(AwsCaller caller, Topic topic) {
         check(caller, topic, Map.of());

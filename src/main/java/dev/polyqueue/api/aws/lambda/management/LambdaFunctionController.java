@@ -68,6 +68,7 @@ class LambdaFunctionController {
     @ResponseStatus(HttpStatus.CREATED)
     AddPermissionResult addPermission(
             @PathVariable String name, @RequestBody AddPermissionRequest request, AwsCaller caller) {
-        return new AddPermissionResult(request.statement(functions.get(name, caller).functionArn()));
+        return new AddPermissionResult(
+                request.statement(functions.get(name, caller).functionArn()));
     }
 }

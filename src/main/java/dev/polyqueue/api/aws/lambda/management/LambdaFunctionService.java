@@ -45,7 +45,8 @@ class LambdaFunctionService {
     }
 
     private FunctionConfiguration ignoreCode(FunctionArn function, LambdaError withoutEndpoint) {
-        Endpoint endpoint = endpoints.find(function.key()).orElseThrow(() -> withoutEndpoint.exception(function.name()));
+        Endpoint endpoint =
+                endpoints.find(function.key()).orElseThrow(() -> withoutEndpoint.exception(function.name()));
         log.info(
                 "The code and the configuration of the function {} are ignored. Its events go to {}",
                 function.name(),

@@ -65,10 +65,12 @@ class LambdaMappingService {
             AwsCaller caller) {
         QueueKey source = sourceArn == null
                 ? null
-                : mappings.findSource(caller.account(), caller.region(), sourceArn).orElse(null);
+                : mappings.findSource(caller.account(), caller.region(), sourceArn)
+                        .orElse(null);
         FunctionKey function = functionName == null
                 ? null
-                : mappings.function(caller.account(), caller.region(), functionName).key();
+                : mappings.function(caller.account(), caller.region(), functionName)
+                        .key();
         MappingService.Page page = mappings.list(
                 caller.account(),
                 caller.region(),
@@ -78,7 +80,10 @@ class LambdaMappingService {
                 marker,
                 maxItems);
         return new ListEventSourceMappingsResult(
-                page.mappings().stream().map(EventSourceMappingConfiguration::of).toList(), page.nextMarker());
+                page.mappings().stream()
+                        .map(EventSourceMappingConfiguration::of)
+                        .toList(),
+                page.nextMarker());
     }
 
     ResourceTags listTags(String arn, AwsCaller caller) {
@@ -95,7 +100,8 @@ class LambdaMappingService {
 
     private EventSourceMapping tagged(String resource, AwsCaller caller) {
         MappingArn arn = MappingArn.parse(resource).orElseThrow(() -> LambdaError.NOT_A_MAPPING.exception(resource));
-        if (!arn.account().equals(caller.account()) || !(settings.oneRegion() || arn.region().equals(caller.region()))) {
+        if (!arn.account().equals(caller.account())
+                || !(settings.oneRegion() || arn.region().equals(caller.region()))) {
             throw LambdaError.NOT_FOUND.exception();
         }
         return mapping(arn.uuid(), caller);

@@ -65,13 +65,18 @@ public class MappingService {
         if (arn == null) {
             throw LambdaError.MISSING_MEMBER.exception("EventSourceArn");
         }
+        return findSource(account, region, arn)
+                .orElseThrow(() -> LambdaError.NOT_A_QUEUE.exception(account, region, arn));
+    }
+
+    /** Like {@link #source}, but empty if the ARN cannot be that of a queue of the caller. */
+    public Optional<QueueKey> findSource(String account, String region, String arn) {
         return QueueArn.parse(arn)
                 .filter(queue -> queue.service().equals("sqs")
                         && queue.account().equals(account)
                         && (aws.oneRegion() || queue.region().equals(region))
                         && QueueNames.isValid(queue.name(), QueueNames.kindOf(queue.name())))
-                .map(queue -> new QueueKey(Provider.AWS, account, region, queue.name()))
-                .orElseThrow(() -> LambdaError.NOT_A_QUEUE.exception(account, region, arn));
+                .map(queue -> new QueueKey(Provider.AWS, account, region, queue.name()));
     }
 
     /** Reads the member {@code FunctionName} of a caller. The function need not have an endpoint. */

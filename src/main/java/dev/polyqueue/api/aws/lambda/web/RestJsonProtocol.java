@@ -3,11 +3,11 @@ package dev.polyqueue.api.aws.lambda.web;
 import dev.polyqueue.api.aws.protocol.ErrorResponse;
 import dev.polyqueue.api.aws.protocol.JsonProtocol;
 import dev.polyqueue.api.aws.protocol.Protocol;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** REST with JSON, as Lambda speaks it (contract section 6). Its structures are those of the JSON protocol. */
 final class RestJsonProtocol implements Protocol {

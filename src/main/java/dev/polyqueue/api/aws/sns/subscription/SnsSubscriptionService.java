@@ -9,6 +9,7 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatu
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.Leniency;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.sns.InvalidAttributeException;
 import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsError;
@@ -92,6 +93,8 @@ class SnsSubscriptionService {
         Draft wanted = draft(topic, request, caller);
         access.checkQueue(caller, topic.key(), wanted.endpoint().queue());
         access.checkQueue(caller, topic.key(), wanted.definition().deadLetterQueue());
+        FunctionArn.parse(wanted.endpoint().address())
+                .ifPresent(function -> access.checkFunction(caller, topic.key(), function.name()));
         Subscription subscription = findEqual(topic, wanted, request, caller)
                 .filter(existing -> statusOf(existing) == CONFIRMED)
                 .orElseGet(() -> add(topic.key(), wanted, request, caller));

@@ -72,7 +72,8 @@ class FunctionApiIT {
     @Contract("6")
     void theWaitersOfTheSdkEndAtOnce() {
         String arn = lambda.arn("function:billing");
-        assertThat(client.updateFunctionCode(request -> request.functionName(arn).zipFile(ZIP))
+        assertThat(client.updateFunctionCode(
+                                request -> request.functionName(arn).zipFile(ZIP))
                         .functionArn())
                 .isEqualTo(arn);
         assertThat(client.updateFunctionConfiguration(

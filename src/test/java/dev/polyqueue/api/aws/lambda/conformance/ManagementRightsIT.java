@@ -45,8 +45,8 @@ class ManagementRightsIT {
     }
 
     private CreateEventSourceMappingResponse create(String key, String queue, String function) {
-        return as(key).createEventSourceMapping(
-                        request -> request.eventSourceArn(queue).functionName(function).enabled(false));
+        return as(key).createEventSourceMapping(request ->
+                request.eventSourceArn(queue).functionName(function).enabled(false));
     }
 
     private static AbstractStringAssert<?> assertDenied(ThrowingCallable call) {
@@ -54,18 +54,24 @@ class ManagementRightsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"MAPPER, sqs:receivemessage", "RECEIVING_MAPPER, sqs:deletemessage", "DELETING_MAPPER, sqs:receivemessage"})
+    @CsvSource({
+        "MAPPER, sqs:receivemessage",
+        "RECEIVING_MAPPER, sqs:deletemessage",
+        "DELETING_MAPPER, sqs:receivemessage"
+    })
     void creatingOrChangingAMappingNeedsTheRightsOfAConsumer(String key, String missing) {
         String queue = queue("q-");
 
         assertDenied(() -> create(key, queue, "billing")).contains(missing);
         String uuid = create("CONSUMING_MAPPER", queue, "billing").uuid();
-        assertDenied(() -> as(key).updateEventSourceMapping(request -> request.uuid(uuid).enabled(true)))
+        assertDenied(() -> as(key).updateEventSourceMapping(
+                                request -> request.uuid(uuid).enabled(true)))
                 .contains(missing);
 
         assertThat(as(key).getEventSourceMapping(request -> request.uuid(uuid)).state())
                 .isEqualTo("Disabled");
-        as("CONSUMING_MAPPER").updateEventSourceMapping(request -> request.uuid(uuid).batchSize(1));
+        as("CONSUMING_MAPPER")
+                .updateEventSourceMapping(request -> request.uuid(uuid).batchSize(1));
         as(key).deleteEventSourceMapping(request -> request.uuid(uuid));
     }
 
@@ -81,9 +87,10 @@ class ManagementRightsIT {
     void creatingAMappingWithTagsNeedsTheRightToTag() {
         String queue = queue("q-");
 
-        assertDenied(() -> as("CONSUMING_MAPPER").createEventSourceMapping(request -> request.eventSourceArn(queue)
-                        .functionName("billing")
-                        .tags(Map.of("team", "shop"))))
+        assertDenied(() -> as("CONSUMING_MAPPER")
+                        .createEventSourceMapping(request -> request.eventSourceArn(queue)
+                                .functionName("billing")
+                                .tags(Map.of("team", "shop"))))
                 .contains("lambda:TagResource");
     }
 
@@ -116,7 +123,8 @@ class ManagementRightsIT {
             assertDenied(() -> team.deleteEventSourceMapping(request -> request.uuid(other.uuid())));
             assertDenied(() -> team.listTags(request -> request.resource(arn)));
             assertDenied(() -> team.tagResource(request -> request.resource(arn).tags(Map.of("a", "b"))));
-            assertDenied(() -> team.untagResource(request -> request.resource(arn).tagKeys("a")));
+            assertDenied(
+                    () -> team.untagResource(request -> request.resource(arn).tagKeys("a")));
         }
     }
 

@@ -7,6 +7,8 @@ import dev.polyqueue.testing.Contract;
 import java.net.http.HttpResponse;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -75,14 +77,14 @@ class ManagementWireIT {
     @Test
     @Contract({})
     void aTestCanInjectAnErrorOfLambda() {
-        HttpResponse<String> fault = lambda.send(
-                "POST",
-                "/_polyqueue/faults?account=" + lambda.aws().account,
-                "{\"action\":\"ListEventSourceMappings\",\"error\":\"ResourceConflictException\"}",
-                "Content-Type",
-                "application/json");
+        RestClient.create(lambda.aws().server.url())
+                .post()
+                .uri("/_polyqueue/faults?account=" + lambda.aws().account)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body("{\"action\":\"ListEventSourceMappings\",\"error\":\"ResourceConflictException\"}")
+                .retrieve()
+                .toBodilessEntity();
 
-        assertThat(fault.statusCode()).as(fault.body()).isEqualTo(201);
         Management.assertError(409, "ResourceConflictException", lambda.client()::listEventSourceMappings);
     }
 }

@@ -81,7 +81,8 @@ class MappingApiIT {
         Instant created = lambda.get(uuid).lastModified();
         lambda.aws().advanceClock(Duration.ofHours(1));
 
-        var updated = client.updateEventSourceMapping(request -> request.uuid(uuid).batchSize(20));
+        var updated =
+                client.updateEventSourceMapping(request -> request.uuid(uuid).batchSize(20));
         GetEventSourceMappingResponse mapping = lambda.get(uuid);
 
         assertThat(updated.sdkHttpResponse().statusCode()).isEqualTo(202);
@@ -174,9 +175,10 @@ class MappingApiIT {
         String queue = lambda.aws().queue();
         String first = lambda.create(queue, "billing").uuid();
         String other = lambda.create(queue, "reports").uuid();
-        String conflict = ("An event source mapping with SQS arn (\" %s \") and function (\" billing \") already exists. "
-                        + "Please update or delete the existing mapping with UUID %s")
-                .formatted(queue, first);
+        String conflict =
+                ("An event source mapping with SQS arn (\" %s \") and function (\" billing \") already exists. "
+                                + "Please update or delete the existing mapping with UUID %s")
+                        .formatted(queue, first);
 
         assertError(409, "ResourceConflictException", () -> lambda.create(queue, "billing"))
                 .isEqualTo(conflict);
@@ -221,7 +223,8 @@ class MappingApiIT {
                         request -> request.functionResponseTypesWithStrings("Other"),
                         request -> request.filterCriteria(criteria -> criteria.filters(filter -> filter.pattern("{"))),
                         request -> request.filterCriteria(criteria -> criteria.filters(filter -> {})),
-                        request -> request.filterCriteria(criteria -> criteria.filters(Collections.nCopies(11, ORDERS))),
+                        request ->
+                                request.filterCriteria(criteria -> criteria.filters(Collections.nCopies(11, ORDERS))),
                         request -> request.startingPosition("LATEST"),
                         request -> request.maximumRetryAttempts(1),
                         request -> request.topics("orders"),
@@ -235,8 +238,8 @@ class MappingApiIT {
                         request -> request.eventSourceArn(queue.replace(Sns.REGION, "us-west-2")),
                         request -> request.eventSourceArn(
                                 Management.newAccount().aws().queue()))
-                .forEach(members -> assertInvalid(() -> client.createEventSourceMapping(
-                        request -> members.accept(request.functionName("billing").eventSourceArn(queue)))));
+                .forEach(members -> assertInvalid(() -> client.createEventSourceMapping(request ->
+                        members.accept(request.functionName("billing").eventSourceArn(queue)))));
 
         assertThat(Management.uuids(client)).isEmpty();
     }

@@ -79,8 +79,10 @@ class TagApiIT {
                 mapping.replace(lambda.aws().account, "111111111111"),
                 mapping.replace(Sns.REGION, "us-west-2"))) {
             assertNotFound(() -> client.listTags(request -> request.resource(arn)));
-            assertNotFound(() -> client.tagResource(request -> request.resource(arn).tags(INITIAL)));
-            assertNotFound(() -> client.untagResource(request -> request.resource(arn).tagKeys("team")));
+            assertNotFound(
+                    () -> client.tagResource(request -> request.resource(arn).tags(INITIAL)));
+            assertNotFound(
+                    () -> client.untagResource(request -> request.resource(arn).tagKeys("team")));
         }
         assertInvalid(() -> client.listTags(request -> request.resource(lambda.arn("function:billing"))));
     }
