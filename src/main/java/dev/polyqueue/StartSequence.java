@@ -1,6 +1,7 @@
 package dev.polyqueue;
 
 import dev.polyqueue.api.aws.AwsKeys;
+import dev.polyqueue.api.aws.lambda.provisioning.LambdaSection;
 import dev.polyqueue.api.aws.sns.provisioning.SnsSection;
 import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
@@ -68,7 +69,14 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         new LoopbackDefault().initialize(context);
         new StartChecks(SETTINGS).initialize(context);
         new KeysFile(List.of(new AwsKeys(), new OciKeys(), new MnsKeys())).initialize(context);
-        new QueueFiles(List.of(new SqsSection(), new SnsSection(), new OciSection(), new MnsSection()), elasticMq)
+        new QueueFiles(
+                        List.of(
+                                new SqsSection(),
+                                new SnsSection(),
+                                new LambdaSection(),
+                                new OciSection(),
+                                new MnsSection()),
+                        elasticMq)
                 .initialize(context);
         new LifecycleLog().initialize(context);
         new DatabaseInitializer().initialize(context);

@@ -1,12 +1,16 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.yaml.Located;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
@@ -30,6 +34,33 @@ public interface ApiSection {
 
         /** Checks the declarations against the existing objects, without changing anything. */
         void check(EngineServices engine, Problems problems);
+
+        /** The visibility timeout that a queue will have; empty unless it is declared here. Only SQS tells. */
+        default Optional<Duration> visibilityTimeout(EngineServices engine, QueueKey queue) {
+            return Optional.empty();
+        }
+
+        /**
+         * Checks references to SQS queues, which another section may be about to create or change.
+         *
+         * @param visibilityTimeouts gives what a queue will have; empty if it neither is declared nor exists
+         */
+        default void checkQueues(
+                EngineServices engine, Function<QueueKey, Optional<Duration>> visibilityTimeouts, Problems problems) {}
+
+        /** Runs both checks for all sections that are applied together. */
+        static void checkAll(List<Declarations> all, EngineServices engine, Problems problems) {
+            Function<QueueKey, Optional<Duration>> visibilityTimeouts = key -> all.stream()
+                    .flatMap(each -> each.visibilityTimeout(engine, key).stream())
+                    .findFirst()
+                    .or(() -> engine.queues()
+                            .find(key)
+                            .map(queue -> queue.settings().visibilityTimeout()));
+            for (Declarations each : all) {
+                each.check(engine, problems);
+                each.checkQueues(engine, visibilityTimeouts, problems);
+            }
+        }
 
         /**
          * Creates the missing objects and changes those that differ from their declarations. Never deletes anything.

@@ -125,7 +125,7 @@ public final class DeclaredQueues {
     public void apply(List<Declarations> declared) {
         EngineServices engine = engine();
         Problems problems = new Problems();
-        declared.forEach(each -> each.check(engine, problems));
+        Declarations.checkAll(declared, engine, problems);
         throwIfAny(problems);
         apply(declared, new Reconciler(log::debug, log::warn));
     }

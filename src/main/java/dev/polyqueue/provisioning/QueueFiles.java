@@ -71,7 +71,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
      */
     static void apply(List<Declarations> declared, String files, EngineServices engine) {
         Problems problems = new Problems();
-        declared.forEach(each -> each.check(engine, problems));
+        Declarations.checkAll(declared, engine, problems);
         problems.throwIfAny(SETTING, files);
 
         Reconciler reconciler = new Reconciler(log::info, log::warn);

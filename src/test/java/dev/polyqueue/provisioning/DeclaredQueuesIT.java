@@ -62,14 +62,14 @@ class DeclaredQueuesIT {
                 .contains("Created SQS queue orders (" + file + ":4:7)")
                 .contains("Created OCI consumer group large sums of billing (" + file)
                 .contains("Created MNS subscription to-web to news (" + file)
-                .contains("Queues of " + file + ": 14 created, 0 changed, 0 unchanged");
+                .contains("Queues of " + file + ": 17 created, 0 changed, 0 unchanged");
         try (TestServer again = start(file)) {
             assertSqs(again);
             assertOci(again);
             assertMns(again);
         }
         assertThat(output)
-                .contains("Queues of " + file + ": 0 created, 0 changed, 14 unchanged")
+                .contains("Queues of " + file + ": 0 created, 0 changed, 17 unchanged")
                 .doesNotContain("Changed ")
                 .doesNotContain("differs from its declaration");
     }
@@ -79,6 +79,7 @@ class DeclaredQueuesIT {
                 SqsClient other = SdkClients.sqs(server.url(), "123456789012", "eu-west-1")) {
             assertThat(sqs.listQueues().queueUrls())
                     .containsExactly(
+                            server.url() + "/000000000000/invoices",
                             server.url() + "/000000000000/orders",
                             server.url() + "/000000000000/orders-audit",
                             server.url() + "/000000000000/orders-dead");
@@ -177,6 +178,7 @@ class DeclaredQueuesIT {
                         .replace("PollingWaitSeconds: 10", "PollingWaitSeconds: 11")
                         .replace("DisplayName: Shop", "DisplayName: Store")
                         .replace("kind: [order]", "kind: [refund]")
+                        .replace("localhost:9000", "localhost:9001")
                         .replace("FilterTag: urgent", "FilterTag: calm")
                         .replace("localhost:8080", "localhost:9090"));
         try (TestServer server = start(second);
@@ -202,12 +204,14 @@ class DeclaredQueuesIT {
                 .contains("Changed OCI consumer group large sums of billing: deadLetterQueueDeliveryCount (" + second)
                 .contains("Changed SNS topic events: DisplayName (" + second)
                 .contains(":000000000000:orders (sqs) to events: FilterPolicy (" + second)
+                .contains("Changed Lambda function billing: endpoint (" + second)
+                .contains("Changed trigger of billing by invoices: FilterCriteria (" + second)
                 .contains("Changed MNS queue mails: PollingWaitSeconds (" + second)
                 .contains("Changed MNS subscription to-mails to news: FilterTag (" + second)
                 .contains(
                         "MNS subscription to-web to news differs from its declaration: Endpoint is http://localhost:8080/news"
                                 + " and cannot be changed to http://localhost:9090/news;")
-                .contains("Queues of " + second + ": 0 created, 7 changed, 7 unchanged");
+                .contains("Queues of " + second + ": 0 created, 9 changed, 8 unchanged");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.polyqueue.provisioning;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.aws.lambda.provisioning.LambdaSection;
 import dev.polyqueue.api.aws.sns.provisioning.SnsSection;
 import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
@@ -30,7 +33,12 @@ final class QueueFileFixture {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
         new QueueFiles(
-                        List.of(new SqsSection(), new SnsSection(), new OciSection(), new MnsSection()),
+                        List.of(
+                                new SqsSection(),
+                                new SnsSection(),
+                                new LambdaSection(),
+                                new OciSection(),
+                                new MnsSection()),
                         ElasticMqConfiguration.apply(context))
                 .initialize(context);
         return context;
@@ -49,6 +57,15 @@ final class QueueFileFixture {
                     .map(line -> line.replace(files[0].getParent() + "/", ""))
                     .toList();
         }
+    }
+
+    /** @param marked one line, with {@code ^} before its only mistake */
+    static void assertMistake(Path folder, String marked, String text) {
+        assertThat(mistakes(file(folder, "q.yaml", marked.replace("^", ""))))
+                .singleElement()
+                .asString()
+                .startsWith("q.yaml:1:" + (marked.indexOf('^') + 1) + ": ")
+                .contains(text);
     }
 
     /** Writes a file into a folder. */

@@ -36,6 +36,24 @@ class SchemaTest {
             Map.entry("/properties/sns/properties", "sns: {...}"),
             Map.entry("/$defs/snsTopic/properties", "sns: {topics: [{...}]}"),
             Map.entry("/$defs/snsSubscription/properties", "sns: {topics: [{subscriptions: [{...}]}]}"),
+            Map.entry("/properties/lambda/properties", "lambda: {...}"),
+            Map.entry("/$defs/lambdaFunction/properties", "lambda: {functions: [{...}]}"),
+            Map.entry("/$defs/lambdaTrigger/properties", "lambda: {functions: [{triggers: [{...}]}]}"),
+            Map.entry(
+                    "/$defs/lambdaTrigger/properties/FilterCriteria/properties",
+                    "lambda: {functions: [{triggers: [{FilterCriteria: {...}}]}]}"),
+            Map.entry(
+                    "/$defs/lambdaTrigger/properties/ScalingConfig/properties",
+                    "lambda: {functions: [{triggers: [{ScalingConfig: {...}}]}]}"),
+            Map.entry(
+                    "/$defs/lambdaTrigger/properties/MetricsConfig/properties",
+                    "lambda: {functions: [{triggers: [{MetricsConfig: {...}}]}]}"),
+            Map.entry(
+                    "/$defs/lambdaTrigger/properties/ProvisionedPollerConfig/properties",
+                    "lambda: {functions: [{triggers: [{ProvisionedPollerConfig: {...}}]}]}"),
+            Map.entry(
+                    "/$defs/lambdaTrigger/properties/FilterCriteria/properties/Filters/items/properties",
+                    "lambda: {functions: [{triggers: [{FilterCriteria: {Filters: [{...}]}}]}]}"),
             Map.entry("/properties/oci/properties", "oci: {...}"),
             Map.entry("/properties/mns/properties", "mns: {...}"),
             Map.entry("/$defs/sqsQueue/properties", "sqs: {queues: [{...}]}"),
@@ -140,6 +158,11 @@ class SchemaTest {
                 "sns: {topics: [{name: t, subscriptions: [{Protocol: ftp, Endpoint: 'ftp://h'}]}]}",
                 "sns: {topics: [{name: t, subscriptions: [{queue: q, Protocol: http, Endpoint: 'http://h'}]}]}",
                 "sns: {topics: [{name: t, subscriptions: [{queue: q, deadLetterQueue: {name: d}}]}]}",
+                "lambda: {functions: [{endpoint: 'http://h'}]}",
+                "lambda: {functions: [{name: a b, endpoint: 'http://h'}]}",
+                "lambda: {functions: [{name: f, endpoint: h}]}",
+                "lambda: {functions: [{name: f, endpoint: 'http://h', triggers: [{}]}]}",
+                "lambda: {functions: [{name: f, endpoint: 'http://h', triggers: [{queue: q, Enabled: maybe}]}]}",
                 "oci: {compartmentId: c, queues: [{}]}",
                 "oci: {compartmentId: c, queues: [{displayName: a, visibilityInSeconds: '1'}]}",
                 "oci: {compartmentId: c, queues: [{displayName: a, freeformTags: {a: 1}}]}",
@@ -165,6 +188,7 @@ class SchemaTest {
     @CsvSource({
         "sqsQueue, 'sqs: {queues: [{name: a, %s: %d}]}'",
         "snsTopic, 'sns: {topics: [{name: a, %s: %d}]}'",
+        "lambdaFunction, 'lambda: {functions: [{name: a, endpoint: \"http://h\", %s: %d}]}'",
         "ociQueue, 'oci: {queues: [{displayName: a, compartmentId: c, %s: %d}]}'",
         "mnsQueue, 'mns: {queues: [{name: a, %s: %d}]}'",
         "mnsTopic, 'mns: {topics: [{name: a, %s: %d}]}'",

@@ -1,7 +1,5 @@
 package dev.polyqueue.provisioning;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +22,7 @@ class SnsMistakesTest {
             {name: t}, ^{name: t}                            | is already declared at
             """)
     void aMistakeInATopicIsReportedAtItsValue(String topics, String text) {
-        assertMistake("sns: {topics: [" + topics + "]}", text);
+        QueueFileFixture.assertMistake(folder, "sns: {topics: [" + topics + "]}", text);
     }
 
     @ParameterizedTest
@@ -41,15 +39,7 @@ class SnsMistakesTest {
             {queue: q}, ^{Protocol: SQS, Endpoint: "arn:aws:sqs:us-east-1:000000000000:q"} | is already declared at
             """)
     void aMistakeInASubscriptionIsReportedAtItsValue(String subscriptions, String text) {
-        assertMistake("sns: {topics: [{name: t, subscriptions: [" + subscriptions + "]}]}", text);
-    }
-
-    /** @param marked one line, with {@code ^} before the mistake */
-    private void assertMistake(String marked, String text) {
-        assertThat(QueueFileFixture.mistakes(QueueFileFixture.file(folder, "q.yaml", marked.replace("^", ""))))
-                .singleElement()
-                .asString()
-                .startsWith("q.yaml:1:" + (marked.indexOf('^') + 1) + ": ")
-                .contains(text);
+        QueueFileFixture.assertMistake(
+                folder, "sns: {topics: [{name: t, subscriptions: [" + subscriptions + "]}]}", text);
     }
 }

@@ -1,11 +1,15 @@
 package dev.polyqueue.provisioning;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.aws.lambda.provisioning.LambdaSection;
 import dev.polyqueue.api.aws.sns.provisioning.SnsSection;
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.provisioning.OciSection;
+import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
@@ -54,10 +58,21 @@ class StartsTogetherIT {
             for (Future<Problems> result : results) {
                 assertThat(result.get().lines()).isEmpty();
             }
+            assertMappingsAreShared(one, other);
         } finally {
             starts.shutdownNow();
         }
-        assertThat(made).doesNotHaveDuplicates().hasSize(14);
+        assertThat(made).doesNotHaveDuplicates().hasSize(17);
+    }
+
+    private static void assertMappingsAreShared(TestServer one, TestServer other) {
+        FunctionRegistry registry = other.bean(FunctionRegistry.class);
+        await().until(() -> registry.current().mappings().size() == 1);
+
+        one.bean(FunctionService.class)
+                .deleteMapping(registry.current().mappings().get(0).id());
+
+        await().until(() -> registry.current().mappings().isEmpty());
     }
 
     private static Problems apply(TestServer node, CyclicBarrier together, List<String> made) throws Exception {
@@ -66,9 +81,9 @@ class StartsTogetherIT {
         EngineServices parts = new EngineServices(
                 node.bean(QueueService.class), node.bean(TopicService.class), node.bean(Clocks.class), node.beans());
         parts.topics().list(new TopicListing(Provider.ALIBABA, "", "", "", null, 1)); // initializes JPA first
-        for (Declarations part : declared(problems)) {
-            together.await(1, TimeUnit.MINUTES);
-            part.check(parts, problems);
+        List<Declarations> declared = declared(problems);
+        Declarations.checkAll(declared, parts, problems);
+        for (Declarations part : declared) {
             together.await(1, TimeUnit.MINUTES);
             part.apply(parts, report, problems);
         }
@@ -77,10 +92,11 @@ class StartsTogetherIT {
 
     private static List<Declarations> declared(Problems problems) {
         Value value = new YamlFile("q.yaml", problems).read(DocumentedExamples.yaml());
-        Section file =
-                new Section(Objects.requireNonNull(value), "the file", List.of("sqs", "sns", "oci", "mns"), problems);
+        Section file = new Section(
+                Objects.requireNonNull(value), "the file", List.of("sqs", "sns", "lambda", "oci", "mns"), problems);
         StandardEnvironment environment = new StandardEnvironment();
-        return List.of(new SqsSection(), new SnsSection(), new OciSection(), new MnsSection()).stream()
+        return List.of(new SqsSection(), new SnsSection(), new LambdaSection(), new OciSection(), new MnsSection())
+                .stream()
                 .map(part -> part.read(
                         List.of(Objects.requireNonNull(file.value(part.key()))),
                         environment,

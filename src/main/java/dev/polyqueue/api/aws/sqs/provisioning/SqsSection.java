@@ -21,11 +21,14 @@ import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -77,6 +80,21 @@ public final class SqsSection implements ApiSection {
                             QueueAttributes.changed(present, present.definition(), queue.attributes());
                         }));
             }
+        }
+
+        @Override
+        public Optional<Duration> visibilityTimeout(EngineServices engine, QueueKey key) {
+            return Optional.ofNullable(references.queues().get(key)).map(queue -> {
+                Map<QueueAttribute, String> declared = new HashMap<>(queue.attributes());
+                declared.keySet().retainAll(List.of(QueueAttribute.VISIBILITY_TIMEOUT));
+                return engine.queues()
+                        .find(key)
+                        .filter(present -> declared.isEmpty())
+                        .map(Queue::definition)
+                        .orElseGet(() -> QueueAttributes.newQueue(queue.kind(), declared, Map.of()))
+                        .settings()
+                        .visibilityTimeout();
+            });
         }
 
         @Override

@@ -1,0 +1,97 @@
+package dev.polyqueue.api.aws.lambda.provisioning;
+
+import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.lambda.LambdaSettings;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.FunctionService;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.ApiSection;
+import dev.polyqueue.provisioning.Reconciler;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/**
+ * Reads the section {@code lambda}: functions with their endpoints and triggers. Accounts and regions default to those
+ * in {@code polyqueue.aws.*}.
+ */
+public final class LambdaSection implements ApiSection {
+
+    private static final String KEY = "lambda";
+    private static final String FUNCTIONS = "functions";
+
+    @Override
+    public String key() {
+        return KEY;
+    }
+
+    @Override
+    public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
+        Binder binder = Binder.get(environment);
+        FunctionReader reader = new FunctionReader(
+                binder.bindOrCreate(AwsSettings.PREFIX, AwsSettings.class),
+                binder.bindOrCreate(LambdaSettings.PREFIX, LambdaSettings.class),
+                accounts,
+                problems);
+        Map<FunctionKey, DeclaredFunction> functions = new LinkedHashMap<>();
+        for (Value part : parts) {
+            for (Value value : new Section(part, KEY, List.of(FUNCTIONS), problems).items(FUNCTIONS)) {
+                DeclaredFunction function = reader.read(value);
+                if (function != null) {
+                    String what = "the function " + function.key().name() + " of this account and region";
+                    problems.addUnique(functions, function.key(), function, what);
+                }
+            }
+        }
+        return new LambdaDeclarations(List.copyOf(functions.values()));
+    }
+
+    private record LambdaDeclarations(List<DeclaredFunction> functions) implements Declarations {
+
+        @Override
+        public void check(EngineServices engine, Problems problems) {
+            FunctionService service = service(engine);
+            for (DeclaredFunction function : functions) {
+                for (DeclaredTrigger trigger : function.triggers()) {
+                    problems.check(trigger.location(), AwsException.class, () -> trigger.check(service));
+                }
+            }
+        }
+
+        @Override
+        public void checkQueues(
+                EngineServices engine, Function<QueueKey, Optional<Duration>> visibilityTimeouts, Problems problems) {
+            FunctionService service = service(engine);
+            for (DeclaredFunction function : functions) {
+                for (DeclaredTrigger trigger : function.triggers()) {
+                    trigger.checkQueue(service, function.definition(), visibilityTimeouts, problems);
+                }
+            }
+        }
+
+        @Override
+        public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
+            FunctionService service = service(engine);
+            for (DeclaredFunction function : functions) {
+                function.apply(service, reconciler); // first, or a trigger would invoke the default endpoint
+                for (DeclaredTrigger trigger : function.triggers()) {
+                    problems.check(trigger.location(), AwsException.class, () -> trigger.apply(service, reconciler));
+                }
+            }
+        }
+
+        private static FunctionService service(EngineServices engine) {
+            return engine.beans().getBean(FunctionService.class);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.polyqueue.api.aws.lambda.provisioning;
+
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
+import dev.polyqueue.api.aws.lambda.mapping.MappingDefinitions;
+import dev.polyqueue.api.aws.lambda.mapping.MappingMembers;
+import dev.polyqueue.api.aws.sqs.queue.QueueNames;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.MappingDefinition;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the declaration of a trigger. */
+final class TriggerReader {
+
+    private static final String QUEUE = "queue";
+    private static final String TAGS = "Tags";
+    private static final List<String> MEMBERS =
+            Stream.concat(MemberReader.KEYS.stream(), Stream.of(TAGS)).toList();
+    private static final List<String> KEYS =
+            Stream.concat(Stream.of(QUEUE), MEMBERS.stream()).toList();
+
+    private TriggerReader() {}
+
+    /** Returns null if the declaration names no valid queue. Mistakes are added to the problems. */
+    static @Nullable DeclaredTrigger read(Value value, FunctionKey function, Problems problems) {
+        int before = problems.count();
+        Section section = new Section(value, "a trigger", KEYS, problems);
+        MappingDefinition initial = MappingDefinitions.initial(FunctionArn.of(function));
+        Map<String, UnaryOperator<MappingDefinition>> changes = section.readEach(MEMBERS, AwsException.class, key -> {
+            UnaryOperator<MappingDefinition> change = change(section, key, problems);
+            MappingDefinition unused = change.apply(initial); // throws if the value breaks a rule
+            return change;
+        });
+        String queue = queue(section, problems);
+        if (queue == null) {
+            return null;
+        }
+        DeclaredTrigger trigger = new DeclaredTrigger(
+                section.location(),
+                section.location(QUEUE),
+                new QueueKey(Provider.AWS, function.account(), function.region(), queue),
+                function,
+                changes);
+        if (problems.count() == before) { // otherwise a member that was left out would cause a second complaint
+            problems.check(section.location(), AwsException.class, trigger::definition);
+        }
+        return trigger;
+    }
+
+    private static UnaryOperator<MappingDefinition> change(Section section, String key, Problems problems) {
+        if (key.equals(TAGS)) {
+            Map<String, String> tags = Objects.requireNonNullElse(section.texts(TAGS), Map.of());
+            return definition -> MappingDefinitions.tagged(definition, tags);
+        }
+        MappingMembers member = MemberReader.read(section, List.of(key), problems);
+        return definition -> MappingDefinitions.change(definition, member);
+    }
+
+    private static @Nullable String queue(Section section, Problems problems) {
+        String name = section.requiredText(QUEUE);
+        if (name == null || QueueNames.isValid(name, QueueNames.kindOf(name))) {
+            return name;
+        }
+        problems.add(section.location(QUEUE), "queue must be the name of a queue, not \"" + name + "\"");
+        return null;
+    }
+}
