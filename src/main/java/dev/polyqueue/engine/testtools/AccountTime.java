@@ -26,6 +26,9 @@ public final class AccountTime {
 
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
+    /** The longest that {@link #advance} waits for endpoints, each time. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(20);
+
     private final Clocks clocks;
     private final AccountService accounts;
     private final AccountClockService savedClocks;
@@ -134,7 +137,7 @@ public final class AccountTime {
         long until = now + millis;
         Due due = accounts.due(account, now, until);
         savedClocks.save(account, until); // first, so that no stored time is ahead of the saved clock
-        return pushes.fastForward(account, until, executor)
+        return pushes.fastForward(account, until, MAX_WAIT, executor)
                 .thenComposeAsync(
                         pushed -> {
                             clocks.skipTo(account, until);

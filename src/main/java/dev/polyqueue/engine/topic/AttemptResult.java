@@ -16,7 +16,12 @@ public record AttemptResult(Status status, @Nullable String reason) {
         /** Another attempt may succeed. */
         FAILED,
         /** The push is not retried. */
-        FAILED_PERMANENTLY
+        FAILED_PERMANENTLY,
+        /**
+         * The endpoint took the message but could not process it. Such failures have their own count and retries. The
+         * message counts as handed over, so it is dropped after the last one, and never becomes a dead letter.
+         */
+        PROCESSING_FAILED
     }
 
     /** Nothing was sent, and the message counts as delivered. */
@@ -26,6 +31,10 @@ public record AttemptResult(Status status, @Nullable String reason) {
 
     public static AttemptResult failed(@Nullable String reason) {
         return new AttemptResult(Status.FAILED, reason);
+    }
+
+    public static AttemptResult processingFailed(String reason) {
+        return new AttemptResult(Status.PROCESSING_FAILED, reason);
     }
 
     public static AttemptResult failedPermanently(String reason) {

@@ -32,7 +32,7 @@ final class Confirmations {
         long now = clocks.now(topic.account());
         Publication publication = new Publication(
                 ids.next(), now, now + topic.definition().retention().toMillis(), draft);
-        NewPush push = new NewPush(new Push(topic, subscription, publication, 0).leaseUntil(now), 0);
+        NewPush push = new NewPush(new Push(topic, subscription, publication).leaseUntil(now), 0);
         repository.insert(List.of(new Add(topic.id(), List.of(publication), List.of(push))));
         Transactions.afterCommit(() -> {
             backlogs.stored(topic.id());

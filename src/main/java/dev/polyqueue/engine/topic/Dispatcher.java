@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.topic;
 
+import static dev.polyqueue.engine.topic.PushLeases.LEASE_MILLIS;
+
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.time.Alarms;
@@ -8,6 +10,8 @@ import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.InFlightPushes.Permit;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
+import dev.polyqueue.engine.topic.PushAttempts.Retry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,14 +34,13 @@ import org.springframework.stereotype.Component;
  * Starts stored pushes as soon as they are due and the limits allow it.
  *
  * <p>One thread searches for due pushes when it is woken by a signal, an alarm or a poll. Pushes in progress hold no
- * thread. Each push is leased for longer than an attempt takes, so only one server attempts it at a time, and another
- * takes over if that server crashes. A message is read only after memory has been reserved for its push.
+ * thread. Each push is leased, and the lease is renewed while the attempt lasts, so only one server attempts it at a
+ * time, and another takes over if that server crashes. A message is read only after memory has been reserved for its push.
  */
 @Component
 public final class Dispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
-    static final long LEASE_MILLIS = 30_000;
     private static final int MAX_PER_SUBSCRIPTION = 100;
     /** The most due pushes that one round reads. Each subscription still gets at least one. */
     private static final int MAX_PER_ROUND = 2_000;
@@ -48,6 +51,7 @@ public final class Dispatcher implements AutoCloseable {
     private final BacklogService backlogs;
     private final TopicCache topics;
     private final InFlightPushes inFlight;
+    private final PushLeases leases;
     private final Throttle throttle;
     private final PushAttempts attempts;
     private final Clocks clocks;
@@ -70,6 +74,7 @@ public final class Dispatcher implements AutoCloseable {
         this.backlogs = backlogs;
         this.topics = topics;
         this.inFlight = new InFlightPushes(limits.orElse(PushLimits.DEFAULT), memory);
+        this.leases = new PushLeases(store, inFlight, attempts, clocks);
         this.throttle = new Throttle(attempts::maxPerSecond);
         this.attempts = attempts;
         this.clocks = clocks;
@@ -81,8 +86,8 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /**
-     * Triggers a search for due pushes and returns immediately. Also runs every second, to pick up pushes that other
-     * servers did not finish.
+     * Triggers a search for due pushes and returns immediately. Also runs every second, to renew leases and to pick
+     * up pushes that other servers did not finish.
      */
     @Scheduled(fixedDelay = 1_000, initialDelay = 1_000)
     public void wake() {
@@ -95,10 +100,12 @@ public final class Dispatcher implements AutoCloseable {
      * notifies the clock's listeners.
      *
      * @param until epoch milliseconds
+     * @param maxWait the longest that it waits for attempts, each time. The pushes of a subscription that takes longer
+     *     are attempted in the background from then on, possibly later than they were due
      * @param executor runs the blocking database calls
      */
-    public CompletableFuture<?> fastForward(String account, long until, Executor executor) {
-        return new FastForward(store, backlogs, topics, inFlight, throttle, attempts, clocks, account, until, executor)
+    public CompletableFuture<?> fastForward(String account, long until, Duration maxWait, Executor executor) {
+        return new FastForward(store, backlogs, topics, inFlight, leases, throttle, attempts, clocks, account, until, maxWait, executor)
                 .run();
     }
 
@@ -153,9 +160,11 @@ public final class Dispatcher implements AutoCloseable {
         wakeWhenPushEnds = true;
         Round round = new Round();
         try {
-            backlogs.findAvailable().forEach(round::addIfDue);
+            List<Backlog> available = backlogs.findAvailable();
+            leases.renew(available);
+            available.forEach(round::addIfDue);
             round.reserve();
-            round.leaseAndStart();
+            leases.change(round::leaseAndStart);
         } finally {
             round.reserved.values().forEach(unused -> unused.permit.close());
         }
@@ -295,17 +304,15 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private CompletableFuture<Boolean> settle(InFlightPush attempt, Result result) {
-        InFlightPush current = inFlight.current(attempt);
-        if (current == null || closed && result.outcome() != Push.Outcome.DELIVERED) {
+        if (closed && result.outcome() != Push.Outcome.DELIVERED) {
             return CompletableFuture.completedFuture(false);
         }
-        return attempts.settle(current, result).thenCompose(settled -> {
-            if (result.isRetried()) {
-                wakeAt(result.dueAt(), attempt.push().topic());
+        return leases.settle(attempt, result).thenApply(settled -> {
+            Retry retry = result.retry();
+            if (retry != null) {
+                wakeAt(retry.dueAt(), attempt.push().topic());
             }
-            InFlightPush now = inFlight.current(attempt);
-            boolean renewed = now != null && !now.lease().equals(current.lease());
-            return settled || !renewed ? CompletableFuture.completedFuture(settled) : settle(attempt, result);
+            return settled;
         });
     }
 
@@ -326,7 +333,7 @@ public final class Dispatcher implements AutoCloseable {
             CompletableFuture.allOf(inFlight.all().stream()
                             .map(attempt -> store.postpone(
                                     attempt.lease(),
-                                    attempt.push().failures(),
+                                    attempt.push().failureCounts(),
                                     clocks.now(attempt.push().topic().account())))
                             .toArray(CompletableFuture[]::new))
                     .get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);

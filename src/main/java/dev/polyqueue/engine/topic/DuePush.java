@@ -5,10 +5,9 @@ package dev.polyqueue.engine.topic;
  *
  * @param lease identifies the push; until the push is leased, it ends at the due time
  * @param dueAt when the push became due, in epoch milliseconds
- * @param failures the number of failed attempts so far
  * @param bytes the size of the message's body and attributes
  */
-record DuePush(Lease lease, long dueAt, int failures, long bytes) {
+record DuePush(Lease lease, long dueAt, FailureCounts failures, long bytes) {
 
     /**
      * A search for the due pushes of one subscription.
@@ -25,7 +24,7 @@ record DuePush(Lease lease, long dueAt, int failures, long bytes) {
     }
 
     /** Returns a copy for a later attempt under the same lease. */
-    DuePush again(long newDueAt, int newFailures) {
+    DuePush again(long newDueAt, FailureCounts newFailures) {
         return new DuePush(lease, newDueAt, newFailures, bytes);
     }
 }

@@ -4,16 +4,22 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.InFlightPushes.Permit;
+import dev.polyqueue.engine.topic.InFlightPushes.Running;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
+import dev.polyqueue.engine.topic.PushAttempts.Retry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Moves an account's clock forward from one due push to the next, and attempts each push at its due time.
@@ -21,6 +27,8 @@ import java.util.concurrent.TimeUnit;
  * <p>The pushes are leased once, for the whole period, and only their final result is stored. A day of retries
  * therefore takes little longer than the attempts themselves. The message is read again for each attempt, so waiting
  * pushes hold no memory.
+ *
+ * <p>A subscription that keeps it waiting for too long is left to the {@link Dispatcher}, and not waited for again.
  */
 final class FastForward {
 
@@ -37,54 +45,109 @@ final class FastForward {
     private final BacklogService backlogs;
     private final TopicCache topics;
     private final InFlightPushes inFlight;
+    private final PushLeases leases;
     private final Throttle throttle;
     private final PushAttempts attempts;
     private final Clocks clocks;
     private final String account;
     private final long until;
+    private final Duration maxWait;
     private final Executor executor;
     private final PriorityQueue<DuePush> waiting = new PriorityQueue<>(Comparator.comparingLong(DuePush::dueAt)
             .thenComparingLong(push -> push.lease().publicationId()));
     private final List<CompletableFuture<?>> settled = new ArrayList<>();
+    /** The IDs of the subscriptions that are left to the dispatcher. */
+    private final Set<Long> tooSlow = ConcurrentHashMap.newKeySet();
 
     FastForward(
             PushService store,
             BacklogService backlogs,
             TopicCache topics,
             InFlightPushes inFlight,
+            PushLeases leases,
             Throttle throttle,
             PushAttempts attempts,
             Clocks clocks,
             String account,
             long until,
+            Duration maxWait,
             Executor executor) {
         this.store = store;
         this.backlogs = backlogs;
         this.topics = topics;
         this.inFlight = inFlight;
+        this.leases = leases;
         this.throttle = throttle;
         this.attempts = attempts;
         this.clocks = clocks;
         this.account = account;
         this.until = until;
+        this.maxWait = maxWait;
         this.executor = executor;
     }
 
     /** Completes when no more pushes are due by {@code until}. */
     CompletableFuture<?> run() {
-        return inFlight.ended(account)
+        return awaitRunningAndLease()
+                // The dispatcher starts further pushes until all are leased, and their retries may be due too.
+                .thenCompose(leased -> running().isEmpty() ? CompletableFuture.completedFuture(null) : awaitRunningAndLease())
+                .thenCompose(leased -> attemptLeased());
+    }
+
+    private CompletableFuture<Void> awaitRunningAndLease() {
+        return await(running())
                 .thenComposeAsync(ended -> lease(backlogs.findAll()), executor)
-                .thenCompose(leased -> leased.isEmpty() ? CompletableFuture.completedFuture(null) : attempt(leased));
+                .thenAccept(this::enqueue);
+    }
+
+    private List<Running> running() {
+        return inFlight.running(account).stream()
+                .filter(attempt -> !tooSlow.contains(attempt.subscriptionId()))
+                .toList();
+    }
+
+    /** Completes when the attempts have ended, in any way, or when the time is up. */
+    private CompletableFuture<Void> await(List<Running> running) {
+        return CompletableFuture.allOf(running.stream().map(Running::ended).toArray(CompletableFuture[]::new))
+                .exceptionally(notStored -> null)
+                .completeOnTimeout(null, maxWait.toMillis(), TimeUnit.MILLISECONDS)
+                .thenRun(() -> leaveUnfinishedToDispatcher(running));
+    }
+
+    private synchronized void leaveUnfinishedToDispatcher(List<Running> running) {
+        running.stream()
+                .filter(attempt -> !attempt.ended().isDone())
+                .forEach(attempt -> leaveToDispatcher(attempt.subscriptionId()));
+    }
+
+    private synchronized void leaveToDispatcher(long subscriptionId) {
+        if (tooSlow.add(subscriptionId)) {
+            Predicate<DuePush> isOfSubscription = push -> push.lease().subscriptionId() == subscriptionId;
+            waiting.stream().filter(isOfSubscription).forEach(this::release);
+            waiting.removeIf(isOfSubscription);
+        }
+    }
+
+    /** Ends the lease of a push, so that it is due at its own time again. */
+    private void release(DuePush push) {
+        settled.add(store.postpone(push.lease(), push.failures(), push.dueAt()));
+    }
+
+    private synchronized void enqueue(List<DuePush> leased) {
+        waiting.addAll(leased);
     }
 
     private CompletableFuture<List<DuePush>> lease(List<Backlog> all) {
         List<Search> searches = all.stream()
                 .filter(backlog -> backlog.firstDueAt() <= until && isOfAccount(backlog))
+                .filter(backlog -> !tooSlow.contains(backlog.subscriptionId()))
                 .map(backlog -> new Search(backlog.topicId(), backlog.subscriptionId(), MAX_PUSHES, until))
                 .toList();
         return store.due(searches)
+                .thenCompose(due -> leases.registered().thenApply(registered -> due))
                 .thenCompose(due -> store.lease(due.stream()
-                        .map(push -> push.leasedUntil(until + Dispatcher.LEASE_MILLIS))
+                        .filter(push -> !inFlight.contains(push.lease())) // its result needs the lease that it has
+                        .map(push -> push.leasedUntil(until + PushLeases.LEASE_MILLIS))
                         .toList()));
     }
 
@@ -94,19 +157,26 @@ final class FastForward {
                 .isPresent();
     }
 
-    private CompletableFuture<?> attempt(List<DuePush> leased) {
-        waiting.addAll(leased);
+    private CompletableFuture<?> attemptLeased() {
+        synchronized (this) {
+            if (waiting.isEmpty()) {
+                return CompletableFuture.completedFuture(null);
+            }
+        }
         CompletableFuture<?> done = new CompletableFuture<>();
-        executor.execute(() -> step(done));
+        executor.execute(() -> step(done, System.nanoTime()));
         return done.thenCompose(all -> run()); // others may have been published since
     }
 
     /**
      * Moves the clock to the next due time and attempts all pushes due by then. Runs again when those attempts have
      * ended.
+     *
+     * @param since the {@link System#nanoTime} at which the wait for a permit began
      */
-    private void step(CompletableFuture<?> done) {
+    private void step(CompletableFuture<?> done, long since) {
         List<Reserved> reserved = new ArrayList<>();
+        boolean timeIsUp = System.nanoTime() - since >= maxWait.toNanos();
         try {
             synchronized (this) {
                 DuePush first = waiting.peek();
@@ -123,6 +193,9 @@ final class FastForward {
                     waiting.remove();
                     next = waiting.peek();
                 }
+                if (timeIsUp && reserved.isEmpty() && next != null && next.dueAt() <= now) {
+                    leaveToDispatcher(next.lease().subscriptionId());
+                }
             }
         } catch (RuntimeException failure) {
             fail(done, reserved, failure);
@@ -130,7 +203,7 @@ final class FastForward {
         }
         if (reserved.isEmpty()) {
             CompletableFuture.delayedExecutor(NO_PERMIT_PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor)
-                    .execute(() -> step(done));
+                    .execute(() -> step(done, timeIsUp ? System.nanoTime() : since));
             return;
         }
         store.read(reserved.stream().map(Reserved::push).toList())
@@ -138,7 +211,7 @@ final class FastForward {
                 .whenCompleteAsync(
                         (ended, failure) -> {
                             if (failure == null) {
-                                step(done);
+                                step(done, System.nanoTime());
                             } else {
                                 fail(done, reserved, failure);
                             }
@@ -159,6 +232,10 @@ final class FastForward {
         if (topic == null) {
             return true; // the dispatcher discards the pushes of deleted subscriptions
         }
+        if (lease.until() <= clocks.now(account)) {
+            release(push); // after slow attempts, the dispatcher may have taken it over
+            return true;
+        }
         if (inFlight.isTooLarge(push.bytes())) {
             settled.add(store.postponeTooLarge(push, topic, until));
             return true;
@@ -174,19 +251,18 @@ final class FastForward {
      * again when its lease expires.
      */
     private synchronized CompletableFuture<?> startAll(List<Reserved> reserved, Map<Long, Publication> publications) {
-        List<CompletableFuture<?>> started = new ArrayList<>();
+        List<Running> started = new ArrayList<>();
         for (Reserved each : reserved) {
             Publication publication = publications.get(each.push.lease().publicationId());
             if (publication == null || !start(each, publication, started)) {
                 each.permit.close();
             }
         }
-        return CompletableFuture.allOf(started.toArray(CompletableFuture[]::new))
-                .exceptionally(notStored -> null);
+        return await(started);
     }
 
     /** Starts an attempt. False if the subscription's rate limit is reached, or the push is already in progress. */
-    private boolean start(Reserved reserved, Publication publication, List<CompletableFuture<?>> started) {
+    private boolean start(Reserved reserved, Publication publication, List<Running> started) {
         DuePush due = reserved.push;
         Push push = new Push(reserved.topic, reserved.subscription, publication, due.failures());
         InFlightPush attempt = new InFlightPush(push, due.lease(), reserved.permit);
@@ -199,7 +275,7 @@ final class FastForward {
             return false;
         }
         try {
-            started.add(attempts.attempt(push).thenCompose(result -> end(due, attempt, result)));
+            started.add(new Running(reserved.subscription.id(), attempts.attempt(push).thenCompose(result -> end(due, attempt, result))));
             return true;
         } catch (RuntimeException cannotFindQueue) {
             inFlight.end(attempt);
@@ -220,13 +296,14 @@ final class FastForward {
      * commit, so that the message arrives before the clock moves on.
      */
     private synchronized CompletableFuture<?> end(DuePush due, InFlightPush attempt, Result result) {
-        if (result.isRetried() && result.dueAt() <= until) {
+        Retry retry = result.retry();
+        if (retry != null && retry.dueAt() <= until && !tooSlow.contains(due.lease().subscriptionId())) {
             inFlight.end(attempt);
             attempts.report(attempt.push(), result);
-            waiting.add(due.again(result.dueAt(), due.failures() + 1));
+            waiting.add(due.again(retry.dueAt(), retry.failures()));
         } else {
             CompletableFuture<?> stored =
-                    attempts.settle(attempt, result).whenComplete((held, failure) -> inFlight.end(attempt));
+                    leases.settle(attempt, result).whenComplete((held, failure) -> inFlight.end(attempt));
             if (result.queue() != null) {
                 return stored;
             }

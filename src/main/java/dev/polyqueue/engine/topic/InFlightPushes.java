@@ -22,7 +22,15 @@ final class InFlightPushes {
         InFlightPush withLease(Lease renewed) {
             return new InFlightPush(push, renewed, permit);
         }
+
+        /** The stored push, which is due when its lease ends. */
+        DuePush asStored() {
+            return new DuePush(lease, lease.until(), push.failureCounts(), push.publication().draft().bytes());
+        }
     }
+
+    /** An attempt that a caller may wait for. */
+    record Running(long subscriptionId, CompletableFuture<?> ended) {}
 
     /** The slot and the memory reserved for one push. Closing it twice is harmless. */
     final class Permit implements AutoCloseable {
@@ -51,7 +59,7 @@ final class InFlightPushes {
 
     private final PushLimits limits;
     private final Map<Key, InFlightPush> inProgress = new HashMap<>();
-    /** The futures handed out by {@link #ended}, for each push that a caller waits for. */
+    /** The futures handed out by {@link #running}, for each push that a caller waits for. */
     private final Map<Key, CompletableFuture<?>> awaited = new HashMap<>(0);
 
     private final MemoryBudget memory;
@@ -130,12 +138,18 @@ final class InFlightPushes {
 
     /** Registers a push as in progress. If it already is, only renews its lease and returns false. */
     synchronized boolean begin(InFlightPush push) {
-        InFlightPush before =
-                inProgress.computeIfPresent(Key.of(push.lease()), (key, present) -> present.withLease(push.lease()));
-        if (before == null) {
-            inProgress.put(Key.of(push.lease()), push);
-        }
-        return before == null;
+        renew(push.lease());
+        return inProgress.putIfAbsent(Key.of(push.lease()), push) == null;
+    }
+
+    /** Registers the new lease of a push, unless the push has ended. */
+    synchronized void renew(Lease lease) {
+        inProgress.computeIfPresent(Key.of(lease), (key, present) -> present.withLease(lease));
+    }
+
+    /** Whether a push is in progress, under this lease or another. */
+    synchronized boolean contains(Lease lease) {
+        return inProgress.containsKey(Key.of(lease));
     }
 
     /** The push with its current lease, or null if it has ended. */
@@ -154,12 +168,12 @@ final class InFlightPushes {
         }
     }
 
-    /** Completes when all of an account's pushes that are in progress now have ended. */
-    synchronized CompletableFuture<?> ended(String account) {
-        return CompletableFuture.allOf(inProgress.entrySet().stream()
+    /** An account's pushes that are in progress now. */
+    synchronized List<Running> running(String account) {
+        return inProgress.entrySet().stream()
                 .filter(push -> push.getValue().push().topic().account().equals(account))
-                .map(push -> awaited.computeIfAbsent(push.getKey(), key -> new CompletableFuture<>()))
-                .toArray(CompletableFuture[]::new));
+                .map(push -> new Running(push.getKey().subscriptionId(), awaited.computeIfAbsent(push.getKey(), key -> new CompletableFuture<>())))
+                .toList();
     }
 
     synchronized List<InFlightPush> all() {

@@ -12,6 +12,7 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.UniqueIds;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.PushAttempts.Result;
+import dev.polyqueue.engine.topic.PushAttempts.Retry;
 import dev.polyqueue.engine.topic.PushAttempts.Target;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
@@ -226,7 +227,7 @@ public final class Publisher {
             }
             int before = pushes.size();
             for (Subscription subscription : entry.subscriptions()) {
-                Push push = new Push(topic, subscription, publication, 0);
+                Push push = new Push(topic, subscription, publication);
                 QueueKey queue = topic.queueOf(subscription);
                 if (queue == null) {
                     addExternal(push);
@@ -262,10 +263,11 @@ public final class Publisher {
                 return;
             }
             Result result = attempts.failed(push, target.refusal());
-            if (result.isRetried()) {
-                pushes.add(new NewPush(push.leaseUntil(result.dueAt()), 1));
+            Retry retry = result.retry();
+            if (retry != null) {
+                pushes.add(new NewPush(push.leaseUntil(retry.dueAt()), 1));
                 report(push, result);
-                afterCommit.add(() -> dispatcher.wakeAt(result.dueAt(), topic));
+                afterCommit.add(() -> dispatcher.wakeAt(retry.dueAt(), topic));
             } else if (result.queue() == null) {
                 report(push, result);
             } else {

@@ -1,11 +1,17 @@
 package dev.polyqueue.engine.topic;
 
-/**
- * A message to be pushed to one subscription.
- *
- * @param failures number of failed attempts so far
- */
-public record Push(Topic topic, Subscription subscription, Publication publication, int failures) {
+/** A message to be pushed to one subscription. */
+public record Push(Topic topic, Subscription subscription, Publication publication, FailureCounts failureCounts) {
+
+    /** A push that has not been attempted yet. */
+    public Push(Topic topic, Subscription subscription, Publication publication) {
+        this(topic, subscription, publication, FailureCounts.NONE);
+    }
+
+    /** The number of failed attempts so far. */
+    public int failures() {
+        return failureCounts.total();
+    }
 
     /** Returns a lease on this push that expires at the given time, in epoch milliseconds. */
     Lease leaseUntil(long time) {

@@ -66,30 +66,34 @@ final class PushAttempts {
     /**
      * The outcome of an attempt and the next step.
      *
-     * @param dueAt when the next attempt is due, in epoch milliseconds; 0 if there is none
+     * @param retry the next attempt; null if there is none
      * @param queue the queue that gets the message when the push ends, or null
      * @param reason as in {@link PushSender#ended}
      */
     record Result(
             Outcome outcome,
-            long dueAt,
+            @Nullable Retry retry,
             @Nullable QueueKey queue,
             @Nullable String reason) {
 
         static Result delivered(Push push) {
-            return new Result(Outcome.DELIVERED, 0, push.topic().queueOf(push.subscription()), null);
+            return new Result(Outcome.DELIVERED, null, push.topic().queueOf(push.subscription()), null);
         }
 
         /** The result when the dead-letter queue is missing or refuses the message. */
         Result dropped(@Nullable String refusal) {
             String cause = reason == null ? "" : reason + "; ";
-            return new Result(Outcome.DROPPED, 0, null, cause + "cannot dead-letter it: " + refusal);
-        }
-
-        boolean isRetried() {
-            return outcome == Outcome.FAILED;
+            return new Result(Outcome.DROPPED, null, null, cause + "cannot dead-letter it: " + refusal);
         }
     }
+
+    /**
+     * The next attempt of a push.
+     *
+     * @param dueAt epoch milliseconds
+     * @param failures includes the attempt that has just failed
+     */
+    record Retry(long dueAt, FailureCounts failures) {}
 
     /** Either a queue that accepts the message, or the reason why there is none. */
     record Target(@Nullable Queue queue, @Nullable String refusal) {}
@@ -143,26 +147,33 @@ final class PushAttempts {
                     return AttemptResult.failed(null);
                 })
                 .thenApply(sent -> switch (sent.status()) {
-                    case ACCEPTED -> new Result(Outcome.DELIVERED, 0, null, sent.reason());
+                    case ACCEPTED -> new Result(Outcome.DELIVERED, null, null, sent.reason());
                     case FAILED -> failed(push, sent.reason());
                     case FAILED_PERMANENTLY -> givenUp(push, sent.reason());
+                    case PROCESSING_FAILED -> processingFailed(push, sent.reason());
                 });
     }
 
     /** Returns the result of a failed attempt: a retry if one is left and the message lives until then. */
     Result failed(Push push, @Nullable String reason) {
-        OptionalLong pause = pushSender(push).retryDelayMillis(push);
+        Retry retry = retry(push, pushSender(push).retryDelayMillis(push), push.failureCounts().plusDeliveryFailure());
+        return retry == null ? givenUp(push, reason) : new Result(Outcome.FAILED, retry, null, reason);
+    }
+
+    private Result processingFailed(Push push, @Nullable String reason) {
+        Retry retry = retry(push, pushSender(push).processingRetryDelayMillis(push), push.failureCounts().plusProcessingFailure());
+        return new Result(retry == null ? Outcome.DROPPED : Outcome.FAILED, retry, null, reason);
+    }
+
+    private @Nullable Retry retry(Push push, OptionalLong pause, FailureCounts failures) {
         long dueAt = now(push) + pause.orElse(0);
-        if (pause.isPresent() && dueAt < push.publication().expiresAt()) {
-            return new Result(Outcome.FAILED, dueAt, null, reason);
-        }
-        return givenUp(push, reason);
+        return pause.isPresent() && dueAt < push.publication().expiresAt() ? new Retry(dueAt, failures) : null;
     }
 
     private static Result givenUp(Push push, @Nullable String reason) {
         QueueKey target =
                 push.publication().draft().confirmation() ? null : push.topic().deadLetterQueueOf(push.subscription());
-        return new Result(target == null ? Outcome.DROPPED : Outcome.DEAD_LETTERED, 0, target, reason);
+        return new Result(target == null ? Outcome.DROPPED : Outcome.DEAD_LETTERED, null, target, reason);
     }
 
     /**
@@ -173,11 +184,12 @@ final class PushAttempts {
         Push push = attempt.push();
         QueueKey queue = result.queue();
         if (queue == null) {
+            Retry retry = result.retry();
             return reported(
                     push,
                     result,
-                    result.isRetried()
-                            ? store.postpone(attempt.lease(), push.failures() + 1, result.dueAt())
+                    retry != null
+                            ? store.postpone(attempt.lease(), retry.failures(), retry.dueAt())
                             : store.end(attempt.lease()));
         }
         Executor executor = result.outcome() == Outcome.DEAD_LETTERED ? lookups : Runnable::run;
@@ -186,7 +198,7 @@ final class PushAttempts {
                     // The subscriber is not at fault, so no retry is used up. If the commit did succeed, the lease is
                     // gone and this changes nothing.
                     log.debug("Cannot push a message to the queue {}: {}", queue.name(), failure.toString());
-                    return store.postpone(attempt.lease(), push.failures(), now(push) + UNAVAILABLE_MILLIS);
+                    return store.postpone(attempt.lease(), push.failureCounts(), now(push) + UNAVAILABLE_MILLIS);
                 });
     }
 

@@ -74,7 +74,7 @@ sealed interface PushChange {
      *
      * @param dueAt epoch milliseconds
      */
-    record Postpone(Lease lease, int failures, long dueAt) implements PushChange {
+    record Postpone(Lease lease, FailureCounts failures, long dueAt) implements PushChange {
 
         @Override
         public long topicId() {

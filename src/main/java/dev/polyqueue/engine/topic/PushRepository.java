@@ -82,14 +82,14 @@ class PushRepository {
      * messages. PostgreSQL knows the size of a body without reading it. Takes no locks.
      */
     private static final String DUE = CitusSql.expand("""
-            SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, next.failures,
+            SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, next.failures, next.processing_failures,
                    (SELECT octet_length(body) + coalesce(octet_length(attributes), 0) FROM publication
                     WHERE ${inShard(topic_id)}
                       AND topic_id = next.topic_id AND id = next.publication_id) AS bytes
             FROM unnest(:topicId::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[])
                  AS wanted(topic_id, subscription_id, number, now)
             CROSS JOIN LATERAL (
-              SELECT topic_id, publication_id, subscription_id, due_at, failures FROM push
+              SELECT topic_id, publication_id, subscription_id, due_at, failures, processing_failures FROM push
               WHERE ${inShard(topic_id)}
                 AND topic_id = wanted.topic_id AND subscription_id = wanted.subscription_id AND due_at <= wanted.now
               ORDER BY due_at, publication_id LIMIT wanted.number) AS next
@@ -157,12 +157,12 @@ class PushRepository {
             RETURNING push.topic_id, push.publication_id, push.subscription_id, lease.due_at
             """);
 
-    /** Sets a new due time and failure count on the pushes whose lease is still held, and returns those leases. */
+    /** Sets a new due time and failure counts on the pushes whose lease is still held, and returns those leases. */
     private static final String POSTPONE = CitusSql.expand("""
-            UPDATE push SET due_at = lease.next_due_at, failures = lease.failures
+            UPDATE push SET due_at = lease.next_due_at, failures = lease.failures, processing_failures = lease.processing_failures
             FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
-                        :failures::int4[], :nextDueAt::int8[])
-                 AS lease(topic_id, publication_id, subscription_id, due_at, failures, next_due_at)
+                        :failures::int4[], :processingFailures::int4[], :nextDueAt::int8[])
+                 AS lease(topic_id, publication_id, subscription_id, due_at, failures, processing_failures, next_due_at)
             WHERE ${inShard(push.topic_id)}
               AND ${inShard(lease.topic_id)}
               AND push.topic_id = lease.topic_id AND push.publication_id = lease.publication_id
@@ -277,7 +277,7 @@ class PushRepository {
                         .param("limit", ints(shard.rows(), Search::limit))
                         .param("now", longs(shard.rows(), Search::now))
                         .query((row, n) -> new DuePush(
-                                leaseOf(row), row.getLong("due_at"), row.getInt("failures"), row.getLong("bytes")))
+                                leaseOf(row), row.getLong("due_at"), new FailureCounts(row.getInt("failures"), row.getInt("processing_failures")), row.getLong("bytes")))
                         .list()
                         .stream())
                 .toList();
@@ -327,7 +327,8 @@ class PushRepository {
                 .flatMap(shard -> leases(withLeases(
                                 shard.sql(jdbc, POSTPONE),
                                 shard.rows().stream().map(Postpone::lease).toList())
-                        .param("failures", ints(shard.rows(), Postpone::failures))
+                        .param("failures", ints(shard.rows(), change -> change.failures().total()))
+.param("processingFailures", ints(shard.rows(), change -> change.failures().inProcessing()))
                         .param("nextDueAt", longs(shard.rows(), Postpone::dueAt))))
                 .toList();
     }

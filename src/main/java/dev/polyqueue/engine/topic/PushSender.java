@@ -57,14 +57,19 @@ public interface PushSender {
     default void writeSequence(Push push, NewMessage message, long sequence) {}
 
     /**
-     * Pushes a message to an external endpoint. Returns immediately, and the future completes within a bounded time. A
-     * failed future counts as a failure that may be retried.
+     * Pushes a message to an external endpoint. Returns immediately, and the future completes within a bounded time,
+     * during which the lease is renewed. A failed future counts as a failure that may be retried.
      */
     CompletableFuture<AttemptResult> send(Push push);
 
     /** Milliseconds to wait before retrying if this attempt fails; empty if no retry is left. */
     default OptionalLong retryDelayMillis(Push push) {
         return push.subscription().definition().retry().pauseMillis(push.failures() + 1, ThreadLocalRandom.current());
+    }
+
+    /** Like {@link #retryDelayMillis}, if this attempt ends with {@link AttemptResult.Status#PROCESSING_FAILED}. */
+    default OptionalLong processingRetryDelayMillis(Push push) {
+        return OptionalLong.empty();
     }
 
     /**

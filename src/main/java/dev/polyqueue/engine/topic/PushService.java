@@ -141,7 +141,7 @@ class PushService implements MeterBinder, AutoCloseable {
     }
 
     /** Postpones a push until it is due again. False as for {@link #end(Lease)}. */
-    CompletableFuture<Boolean> postpone(Lease lease, int failures, long dueAt) {
+    CompletableFuture<Boolean> postpone(Lease lease, FailureCounts failures, long dueAt) {
         return submit(new Postpone(lease, failures, dueAt));
     }
 

@@ -131,10 +131,17 @@ public record Subscription(
             return new Endpoint(address, null);
         }
 
-        /** The URL's host in lower case, without the port. An address that is not a URL is returned unchanged. */
+        /**
+         * The URL's host in lower case, without the port. External addresses that have only a scheme, such as ARNs, may
+         * all lead to one machine, so the scheme stands for their host. Any other address is returned unchanged.
+         */
         String host() {
             Matcher url = URL_HOST.matcher(address);
-            return url.lookingAt() ? url.group(1).toLowerCase(Locale.ROOT) : address;
+            if (url.lookingAt()) {
+                return url.group(1).toLowerCase(Locale.ROOT);
+            }
+            int colon = address.indexOf(':');
+            return queue == null && colon > 0 ? address.substring(0, colon + 1) : address;
         }
     }
 }

@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     networks such as {@code 203.0.113.0/24}, or {@code *} for all. On a server without keys and logins, this machine,
  *     private networks, {@code host.docker.internal} and {@code host.containers.internal} are allowed too
  * @param timeout how long to wait for an endpoint to respond. The default is that of the real service: 15 seconds for
- *     SNS, 5 for MNS. The maximum is shorter than the lease on a push, so no other server retries it in the meantime
+ *     SNS, 5 for MNS
  * @param inFlight the maximum number of messages that one server posts concurrently. One host gets at most half of the
  *     free slots, or three quarters if each push is to a different endpoint
  * @param inFlightPerEndpoint the maximum number of messages that one server posts concurrently to the same endpoint
