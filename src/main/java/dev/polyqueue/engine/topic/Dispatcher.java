@@ -35,7 +35,8 @@ import org.springframework.stereotype.Component;
  *
  * <p>One thread searches for due pushes when it is woken by a signal, an alarm or a poll. Pushes in progress hold no
  * thread. Each push is leased, and the lease is renewed while the attempt lasts, so only one server attempts it at a
- * time, and another takes over if that server crashes. A message is read only after memory has been reserved for its push.
+ * time, and another takes over if that server crashes. A message is read only after memory has been reserved for its
+ * push.
  */
 @Component
 public final class Dispatcher implements AutoCloseable {

@@ -82,7 +82,8 @@ class PushRepository {
      * messages. PostgreSQL knows the size of a body without reading it. Takes no locks.
      */
     private static final String DUE = CitusSql.expand("""
-            SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at, next.failures, next.processing_failures,
+            SELECT next.topic_id, next.publication_id, next.subscription_id, next.due_at,
+                   next.failures, next.processing_failures,
                    (SELECT octet_length(body) + coalesce(octet_length(attributes), 0) FROM publication
                     WHERE ${inShard(topic_id)}
                       AND topic_id = next.topic_id AND id = next.publication_id) AS bytes
@@ -159,7 +160,8 @@ class PushRepository {
 
     /** Sets a new due time and failure counts on the pushes whose lease is still held, and returns those leases. */
     private static final String POSTPONE = CitusSql.expand("""
-            UPDATE push SET due_at = lease.next_due_at, failures = lease.failures, processing_failures = lease.processing_failures
+            UPDATE push
+            SET due_at = lease.next_due_at, failures = lease.failures, processing_failures = lease.processing_failures
             FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
                         :failures::int4[], :processingFailures::int4[], :nextDueAt::int8[])
                  AS lease(topic_id, publication_id, subscription_id, due_at, failures, processing_failures, next_due_at)

@@ -97,6 +97,14 @@ class InFlightPushesTest {
                 .isPresent();
     }
 
+    @Test
+    void endpointsThatAreArnsShareTheSlotsOfOneHost() {
+        assertThat(Endpoint.external("arn:aws:lambda:us-east-1:1:function:a").host())
+                .isEqualTo(Endpoint.external("arn:aws:lambda:us-east-1:2:function:b").host());
+        assertThat(new Endpoint("arn:aws:sqs:us-east-1:1:a", "a").host())
+                .isNotEqualTo(new Endpoint("arn:aws:sqs:us-east-1:1:b", "b").host());
+    }
+
     private List<Permit> fill(String address, long bytes) {
         return Stream.generate(() -> inFlight.reserve(Endpoint.external(address), bytes))
                 .takeWhile(Optional::isPresent)
@@ -142,7 +150,7 @@ class InFlightPushesTest {
         Publication publication =
                 new Publication(5, 0, 1, new Publication.Draft(new byte[0], Attributes.NONE, null, ""));
         return new InFlightPush(
-                new Push(topic, subscription, publication, 0),
+                new Push(topic, subscription, publication),
                 new Lease(3, 5, 7, until),
                 inFlight.reserve(subscription.endpoint(), 0).orElseThrow());
     }

@@ -42,6 +42,7 @@ class PushIT {
 
     private static final AtomicInteger ROUND = new AtomicInteger();
     private static final TestPushSender PUSH_SENDER = new TestPushSender();
+    private static final Duration PATIENTLY = Duration.ofMinutes(1);
     private static TestServer server;
     private static TopicFixture engine;
 
@@ -214,7 +215,7 @@ class PushIT {
         }
 
         await().until(() -> engine.stored(topic).equals(List.of(new StoredPush(now + 60_000, 0))));
-        TopicFixture.get(server.bean(Dispatcher.class).fastForward(TopicFixture.ACCOUNT, now + 90_000, Runnable::run));
+        fastForward(now + 90_000, PATIENTLY);
 
         assertThat(engine.stored(topic)).hasSize(1);
         assertThat(PUSH_SENDER.tries("oversized"))
@@ -393,8 +394,7 @@ class PushIT {
         engine.publish(decay, "x", null);
         engine.publish(backoff, "y", null);
 
-        TopicFixture.get(
-                server.bean(Dispatcher.class).fastForward(TopicFixture.ACCOUNT, start + 60_000, Runnable::run));
+        fastForward(start + 60_000, PATIENTLY);
 
         assertThat(times).isSorted().hasSize(10).contains(start + 1_000, start + 3_000, start + 7_000, start + 15_000);
         assertThat(engine.stored(decay)).containsExactly(new StoredPush(start + 63_000, 6));
@@ -416,12 +416,59 @@ class PushIT {
         }
         await().until(() -> PUSH_SENDER.outcomes("heavy").size() == 20);
 
-        TopicFixture.get(server.bean(Dispatcher.class)
-                .fastForward(TopicFixture.ACCOUNT, engine.clock.now() + 600_000, Runnable::run));
+        fastForward(engine.clock.now() + 600_000, PATIENTLY);
 
         assertThat(used).hasSize(80).allSatisfy(bytes -> assertThat(bytes).isBetween(500_000L, memory.limit() / 2));
         assertThat(engine.stored(topic)).isEmpty();
         await().until(() -> memory.used() == 0);
+    }
+
+    @Test
+    void theLeaseIsRenewedBeforeItEndsWhileAnAttemptLasts() {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        PUSH_SENDER.answer("lasting", push -> answer);
+        Topic topic = engine.createFor("lasting", RetrySchedule.BACKOFF);
+        engine.clock.freeze();
+        engine.publish(topic, "x", null);
+
+        for (int renewals = 0; renewals < 3; renewals++) {
+            engine.clock.advance(Duration.ofMillis(PushLeases.LEASE_MILLIS / 2));
+            StoredPush renewed = new StoredPush(engine.clock.now() + PushLeases.LEASE_MILLIS, 0);
+            await().untilAsserted(() -> assertThat(engine.stored(topic)).containsExactly(renewed));
+        }
+        answer.complete(true);
+
+        await().until(() -> PUSH_SENDER.outcomes("lasting").equals(List.of(Outcome.DELIVERED)));
+        assertThat(PUSH_SENDER.tries("lasting")).hasSize(1);
+        assertThat(engine.stored(topic)).isEmpty();
+    }
+
+    @Test
+    void theClockIsMovedForwardPastAnAttemptThatHangsWhoseResultStillCounts() {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        PUSH_SENDER.answer("hangs-at-once", push -> answer);
+        PUSH_SENDER.answer(
+                "hangs-later", push -> push.failures() == 0 ? CompletableFuture.completedFuture(false) : answer);
+        Topic atOnce = engine.createFor("hangs-at-once", RetrySchedule.BACKOFF);
+        Topic later = engine.createFor("hangs-later", RetrySchedule.BACKOFF);
+        engine.clock.freeze();
+        long until = engine.clock.now() + 600_000;
+        engine.publish(atOnce, "x", null);
+        engine.publish(later, "y", null);
+        await().until(() -> PUSH_SENDER.outcomes("hangs-later").size() == 1);
+
+        fastForward(until, Duration.ofMillis(200));
+        engine.clock.advance(Duration.ofMillis(until - engine.clock.now()));
+        await().until(() -> PUSH_SENDER.tries("hangs-later").size() == 2);
+        answer.complete(true);
+
+        await().until(() -> engine.stored(atOnce).isEmpty() && engine.stored(later).isEmpty());
+        assertThat(PUSH_SENDER.tries("hangs-at-once")).hasSize(1);
+        assertThat(PUSH_SENDER.tries("hangs-later")).hasSize(2);
+    }
+
+    private static void fastForward(long until, Duration maxWait) {
+        TopicFixture.get(server.bean(Dispatcher.class).fastForward(TopicFixture.ACCOUNT, until, maxWait, Runnable::run));
     }
 
     /** Moves the clock from one attempt to the next until the push is dropped. Returns the pauses. */

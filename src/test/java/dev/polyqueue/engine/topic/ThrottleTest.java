@@ -50,7 +50,7 @@ class ThrottleTest {
     }
 
     private boolean tryAcquire(long now) {
-        return throttle.tryAcquire(new Push(null, subscription, null, 0), now);
+        return throttle.tryAcquire(new Push(null, subscription, null), now);
     }
 
     private int available(long now) {

@@ -135,7 +135,6 @@ class PushMetricsTest {
         return new Push(
                 topic,
                 subscription,
-                new Publication(id, 0, 1, new Publication.Draft(new byte[] {1}, Attributes.NONE, null, "http://x")),
-                0);
+                new Publication(id, 0, 1, new Publication.Draft(new byte[] {1}, Attributes.NONE, null, "http://x")));
     }
 }

@@ -130,7 +130,7 @@ class PushLogTest {
                 0);
         Publication publication =
                 new Publication(id, 0, 1, new Publication.Draft(new byte[] {1}, Attributes.NONE, null, "http://x"));
-        return new Push(topic, subscription, publication, 0);
+        return new Push(topic, subscription, publication);
     }
 
     private void pass(long seconds) {

@@ -1,6 +1,8 @@
 package dev.polyqueue.api.aws.sns.delivery;
 
 import dev.polyqueue.api.aws.MessageIds;
+import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.Timestamps;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
@@ -9,6 +11,7 @@ import dev.polyqueue.api.aws.sns.signature.MessageSigner;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.topic.Publication;
+import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -16,7 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,7 +37,18 @@ final class Notification {
 
     private static final int UNICODE_ESCAPE_BYTES = 6;
 
-    private record Format(String variant, boolean raw) {}
+    private static final String EVENT_HEAD =
+            "{\"Records\":[{\"EventSource\":\"aws:sns\",\"EventVersion\":\"1.0\",\"EventSubscriptionArn\":%s,\"Sns\":";
+    private static final String EVENT_TAIL = "}]}";
+
+    private enum Form {
+        RAW,
+        ENVELOPE,
+        /** The member {@code Sns} of a function's event (section 5 of the contract of Lambda). */
+        IN_EVENT
+    }
+
+    private record Format(String variant, Form form) {}
 
     private final Topic topic;
     private final Publication publication;
@@ -74,10 +88,23 @@ final class Notification {
     }
 
     /** The payload for a protocol and format, rendered on first use. Rendering a standard topic's envelope signs it. */
-    synchronized Payload payload(SubscriptionProtocol protocol, boolean raw) {
+    Payload payload(SubscriptionProtocol protocol, boolean raw) {
+        return payload(protocol, raw ? Form.RAW : Form.ENVELOPE);
+    }
+
+    /** The event that invokes a subscribed function, in UTF-8. Signs it as {@link #payload} does. */
+    byte[] event(Subscription subscription) {
+        String arn = SubscriptionArn.of(topic.key(), subscription.name()).toString();
+        return payload(SubscriptionProtocol.LAMBDA, Form.IN_EVENT)
+                .bodyBetween(EVENT_HEAD.formatted(Json.write(arn)), subscription, EVENT_TAIL);
+    }
+
+    private synchronized Payload payload(SubscriptionProtocol protocol, Form form) {
         return payloads.computeIfAbsent(
-                new Format(message.variant(protocol), raw),
-                format -> raw ? Payload.raw(message.bytes(protocol), attributes()) : envelope(message.text(protocol)));
+                new Format(message.variant(protocol), form),
+                format -> form == Form.RAW
+                        ? Payload.raw(message.bytes(protocol), attributes())
+                        : envelope(message.text(protocol), form == Form.IN_EVENT));
     }
 
     /** Puts the sequence number into an envelope of a FIFO topic, which has no signature. */
@@ -86,16 +113,19 @@ final class Notification {
         System.arraycopy(digits, 0, envelope, SEQUENCE_OFFSET, digits.length);
     }
 
-    private Payload envelope(String text) {
+    private Payload envelope(String text, boolean inEvent) {
         String topicArn = TopicArn.of(topic.key()).toString();
-        Map<String, String> members = new LinkedHashMap<>();
+        Map<String, @Nullable String> members = new LinkedHashMap<>();
         members.put("Type", TYPE);
         members.put("MessageId", MessageIds.messageId(publication.id()));
         if (topic.isFifo()) {
             members.put("SequenceNumber", MessageIds.sequenceNumber(0));
         }
         members.put("TopicArn", topicArn);
-        Optional.ofNullable(message.system(SnsMessage.SUBJECT)).ifPresent(subject -> members.put("Subject", subject));
+        String subject = message.system(SnsMessage.SUBJECT);
+        if (subject != null || inEvent) {
+            members.put("Subject", subject);
+        }
         members.put("Message", text);
         members.put("Timestamp", Timestamps.format(publication.publishedAt()));
         if (!topic.isFifo()) {
@@ -103,21 +133,25 @@ final class Notification {
                     signer.sign(members, TopicAttributes.of(topic).signatureVersion(), base);
             members.put("SignatureVersion", signature.version());
             members.put("Signature", signature.value());
-            members.put("SigningCertURL", signature.certificateUrl());
+            members.put(inEvent ? "SigningCertUrl" : "SigningCertURL", signature.certificateUrl());
         }
-        members.put("UnsubscribeURL", base + "/?Action=Unsubscribe&SubscriptionArn=" + topicArn + ":");
+        members.put(inEvent ? "UnsubscribeUrl" : "UnsubscribeURL", base + "/?Action=Unsubscribe&SubscriptionArn=" + topicArn + ":");
         byte[] json = JsonMapper.shared().writeValueAsBytes(members);
         byte[] head = Arrays.copyOf(json, json.length - "\"}".length());
-        String tail = attributes().isEmpty() ? "\"}" : "\",\"MessageAttributes\":" + attributesInJson() + "}";
+        String tail = attributes().isEmpty() && !inEvent ? "\"}" : "\",\"MessageAttributes\":" + attributesInJson(inEvent) + "}";
         return Payload.envelope(head, tail.getBytes(StandardCharsets.UTF_8));
     }
 
-    private String attributesInJson() {
+    private String attributesInJson(boolean inEvent) {
         ObjectNode json = JsonMapper.shared().createObjectNode();
         attributes()
                 .forEach(each ->
-                        json.putObject(each.name()).put("Type", each.type()).put("Value", each.textOrBase64()));
+                        json.putObject(each.name()).put("Type", inEvent ? typeInEvent(each.type()) : each.type()).put("Value", each.textOrBase64()));
         return json.toString();
+    }
+
+    private static String typeInEvent(String type) {
+        return type.startsWith("Number") || type.equals("String.Array") ? "String" : type;
     }
 
     private List<Attribute> attributes() {

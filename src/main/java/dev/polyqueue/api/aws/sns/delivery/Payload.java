@@ -6,6 +6,7 @@ import dev.polyqueue.engine.topic.Subscription;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,15 +44,16 @@ record Payload(byte[] head, byte @Nullable [] tail, List<Attribute> attributes, 
 
     /** The body for one subscription: a new array for an envelope, else the shared one. */
     byte[] body(Subscription subscription) {
-        if (tail == null) {
-            return head;
-        }
-        byte[] id = subscription.name().getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(head.length + id.length + tail.length)
-                .put(head)
-                .put(id)
-                .put(tail)
-                .array();
+        return tail == null ? head : bodyBetween("", subscription, "");
+    }
+
+    /** The envelope for one subscription with a text before and after it, copied only once. */
+    byte[] bodyBetween(String before, Subscription subscription, String after) {
+        List<byte[]> parts =
+                List.of(utf8(before), head, utf8(subscription.name()), Objects.requireNonNull(tail), utf8(after));
+        ByteBuffer body = ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
+        parts.forEach(body::put);
+        return body.array();
     }
 
     /** The size in bytes, as a queue counts it. */
@@ -59,6 +61,10 @@ record Payload(byte[] head, byte @Nullable [] tail, List<Attribute> attributes, 
         return head.length
                 + (tail == null ? 0 : subscription.name().length() + tail.length)
                 + SnsMessage.sizeOf(attributes);
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static String text(byte[] utf8) {

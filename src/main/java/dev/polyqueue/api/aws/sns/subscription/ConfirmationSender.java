@@ -59,8 +59,8 @@ class ConfirmationSender {
     }
 
     /**
-     * Stores the confirmation message in the transaction that holds the topic lock. For a protocol that Polyqueue does
-     * not deliver to, logs the link instead.
+     * Stores the confirmation message in the transaction that holds the topic lock. For an endpoint that cannot get
+     * it, logs the link instead.
      *
      * @param subscription a pending or unsubscribed subscription
      * @param origin the server's URL as the caller sees it, without a trailing slash
@@ -73,7 +73,7 @@ class ConfirmationSender {
         TopicArn topicArn = TopicArn.of(topic.key());
         String token = Objects.requireNonNull(attributes.stored().get(SubscriptionAttributes.TOKEN));
         String link = base + "/?Action=ConfirmSubscription&TopicArn=" + topicArn + "&Token=" + token;
-        if (!attributes.protocol().delivers()) {
+        if (!attributes.protocol().isQueueOrHttp()) {
             Transactions.afterCommit(() -> log.info(
                     "Polyqueue sends nothing to {}. To {} its subscription to {}, visit {}",
                     subscription.endpoint().address(),

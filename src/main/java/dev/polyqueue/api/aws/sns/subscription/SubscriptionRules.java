@@ -248,7 +248,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
     }
 
     static void checkRawDelivery(SubscriptionProtocol protocol) {
-        if (!protocol.delivers() && protocol != SubscriptionProtocol.FIREHOSE) {
+        if (!protocol.isQueueOrHttp() && protocol != SubscriptionProtocol.FIREHOSE) {
             throw SnsError.invalidAttribute(
                     "Delivery protocol [" + protocol.wireName() + "] does not support raw message delivery.");
         }

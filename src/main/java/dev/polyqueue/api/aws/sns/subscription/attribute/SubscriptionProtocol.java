@@ -41,6 +41,11 @@ public enum SubscriptionProtocol {
 
     /** Whether Polyqueue sends anything to such endpoints. */
     public boolean delivers() {
+        return isQueueOrHttp() || this == LAMBDA;
+    }
+
+    /** Whether the endpoint can get any body, such as a raw message or a confirmation. */
+    public boolean isQueueOrHttp() {
         return this == SQS || isHttp();
     }
 
