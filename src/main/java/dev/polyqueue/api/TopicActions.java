@@ -24,7 +24,7 @@ public interface TopicActions {
         return topic.subscriptions();
     }
 
-    SubscriptionDescription describe(Subscription subscription);
+    SubscriptionDescription describe(Topic topic, Subscription subscription);
 
     /** @param body includes the subscription's name, if the API lets subscribers choose one */
     void subscribe(Topic topic, Map<String, ?> body);

@@ -27,7 +27,10 @@ class SnsMistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ^{RawMessageDelivery: true}                                | either queue, or Protocol and Endpoint
+            ^{RawMessageDelivery: true}                                | either queue, function, or Protocol and Endpoint
+            ^{queue: q, function: f}                                   | either queue, function, or Protocol and Endpoint
+            {function: ^"a b"}                                         | function must be the name of a function
+            {function: f, RawMessageDelivery: ^true}                   | does not support raw message delivery
             {queue: ^"arn:aws:sqs:us-east-1:000000000000:q"}           | queue must be the name of a queue
             {queue: ^q.fifo}                                           | can not be subscribed to standard SNS topics
             {Protocol: ^ftp, Endpoint: x}                              | does not support this protocol string: ftp

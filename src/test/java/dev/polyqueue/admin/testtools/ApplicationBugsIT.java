@@ -225,7 +225,7 @@ class ApplicationBugsIT {
     }
 
     @Test
-    void theTestIsWarnedThatAFunctionGetsNoMessages() {
+    void theTestIsWarnedThatAFunctionWithoutAnEndpointGetsNoMessages() {
         String topic = sns.topic("news" + suffix, Map.of());
         sns.subscribe(topic, "lambda", "arn:aws:lambda:us-east-1:" + account.number + ":function:bill", Map.of());
         sns.subscribe(topic, "sms", "+15550100", Map.of());
@@ -234,7 +234,7 @@ class ApplicationBugsIT {
                 .hasSize(2);
 
         assertThat(account.get("warnings").body().toString())
-                .contains("sends nothing by the protocol lambda")
+                .contains("The function bill has no endpoint", "POLYQUEUE_LAMBDA_ENDPOINT")
                 .doesNotContain("protocol sms");
     }
 

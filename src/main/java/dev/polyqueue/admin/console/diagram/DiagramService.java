@@ -134,7 +134,7 @@ class DiagramService {
     }
 
     private void addSubscription(DiagramGraph graph, String topicId, Topic topic, Subscription subscription) {
-        SubscriptionDescription described = topicApis.of(topic).describe(subscription);
+        SubscriptionDescription described = topicApis.of(topic).describe(topic, subscription);
         QueueKey queue = topic.queueOf(subscription);
         String target = queue == null ? topicId + "/" + subscription.id() : id(queue);
         if (queue == null) {

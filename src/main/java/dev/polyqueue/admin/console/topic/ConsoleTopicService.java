@@ -79,7 +79,7 @@ class ConsoleTopicService {
                 subscriptions.stream()
                         .filter(subscription ->
                                 topicApis.latestFailure(topic, subscription).isPresent())
-                        .map(subscription -> actions.describe(subscription).label())
+                        .map(subscription -> actions.describe(topic, subscription).label())
                         .toList());
     }
 
@@ -108,7 +108,7 @@ class ConsoleTopicService {
 
     private SubscriptionView view(Topic topic, Subscription subscription, @Nullable WaitingPushes waiting) {
         Failure failure = topicApis.latestFailure(topic, subscription).orElse(null);
-        SubscriptionDescription described = topicApis.of(topic).describe(subscription);
+        SubscriptionDescription described = topicApis.of(topic).describe(topic, subscription);
         return new SubscriptionView(
                 subscription.name(),
                 described.label(),

@@ -6,6 +6,7 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
+import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.testtools.AccountService;
@@ -37,6 +38,7 @@ final class AccountLifecycle {
     private final Faults faults;
     private final ApiNames apis;
     private final Invoker invoker;
+    private final FunctionDelivery topicInvocations;
     private final List<AccountState> states;
     private final Executor executor;
 
@@ -51,6 +53,7 @@ final class AccountLifecycle {
             Faults faults,
             ApiNames apis,
             Invoker invoker,
+            FunctionDelivery topicInvocations,
             List<AccountState> states,
             Executor accountExecutor) {
         this.store = store;
@@ -62,6 +65,7 @@ final class AccountLifecycle {
         this.faults = faults;
         this.apis = apis;
         this.invoker = invoker;
+        this.topicInvocations = topicInvocations;
         this.states = states;
         this.executor = accountExecutor;
     }
@@ -96,6 +100,7 @@ final class AccountLifecycle {
         return receivers.whilePaused(accounts, () -> {
             faults.reset(accounts); // first, so that consumers can delete their messages
             return run(() -> accounts.forEach(store::discardPushes))
+                    .thenRun(() -> topicInvocations.withdraw(accounts))
                     .thenCompose(discarded -> quiet.awaitNothingInFlight(accounts, wait))
                     .thenCompose(inFlight -> resetAndRemove(accounts, () -> accounts.forEach(store::purge))
                             .thenApply(done -> inFlight));
@@ -121,6 +126,7 @@ final class AccountLifecycle {
                     remove.run();
                     functions.refresh();
                     accounts.forEach(account -> apis.all().forEach(api -> api.forget(account)));
+                    topicInvocations.withdraw(accounts);
                     invoker.reset(accounts);
                     states.forEach(state -> state.reset(accounts));
                     queues.createMissing(accounts);

@@ -64,7 +64,7 @@ class MnsTopicActions implements TopicActions {
     }
 
     @Override
-    public SubscriptionDescription describe(Subscription subscription) {
+    public SubscriptionDescription describe(Topic topic, Subscription subscription) {
         return new SubscriptionDescription(
                 subscription.name(),
                 subscription.endpoint().address(),

@@ -5,9 +5,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.aws.MessageIds;
 import dev.polyqueue.api.aws.filter.FilterDeadline;
+import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.sns.SnsSettings;
 import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
+import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
+import dev.polyqueue.api.aws.sns.function.FunctionRetries;
 import dev.polyqueue.api.aws.sns.http.DeliveryPolicy;
 import dev.polyqueue.api.aws.sns.http.HttpDelivery;
 import dev.polyqueue.api.aws.sns.http.HttpMessage;
@@ -20,6 +23,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.AttemptResult;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Push;
@@ -44,7 +48,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Delivers SNS messages to queues and HTTP endpoints (contract section 5). */
+/** Delivers SNS messages to queues, HTTP endpoints and functions (contract section 5). */
 @Component
 class SnsPushSender implements PushSender {
 
@@ -55,13 +59,18 @@ class SnsPushSender implements PushSender {
 
     private static final int MAX_LOGGED_SUBSCRIPTIONS = 10_000;
 
+    /** Lambda's limit on the event of an asynchronous invocation. */
+    private static final int MAX_EVENT_BYTES = 1 << 20;
+
     private final QueueAccess access;
     private final SqsServiceSender sqs;
     private final HttpDelivery http;
+    private final FunctionDelivery functions;
     private final MessageSigner signer;
     private final PushLog pushLog;
     private final AccountWarnings warnings;
     private final SnsSettings settings;
+    private final Clocks clocks;
 
     /**
      * Rendered notifications by publication ID, so that all subscribers share one signature. The values are weak
@@ -84,17 +93,21 @@ class SnsPushSender implements PushSender {
             QueueAccess access,
             SqsServiceSender sqs,
             HttpDelivery http,
+            FunctionDelivery functions,
             MessageSigner signer,
             PushLog pushLog,
             AccountWarnings warnings,
-            SnsSettings settings) {
+            SnsSettings settings,
+            Clocks clocks) {
         this.access = access;
         this.sqs = sqs;
         this.http = http;
+        this.functions = functions;
         this.signer = signer;
         this.pushLog = pushLog;
         this.warnings = warnings;
         this.settings = settings;
+        this.clocks = clocks;
     }
 
     @Override
@@ -177,8 +190,8 @@ class SnsPushSender implements PushSender {
     }
 
     /**
-     * Posts a message to an HTTP endpoint. Messages for other protocols are discarded without an error (contract
-     * section 3.1).
+     * Posts a message to an HTTP endpoint, or invokes a function. Messages for other protocols are discarded without an
+     * error (contract section 3.1).
      */
     @Override
     public CompletableFuture<AttemptResult> send(Push push) {
@@ -186,25 +199,41 @@ class SnsPushSender implements PushSender {
         if (!isConfirmation(push) && attributes.status() != SubscriptionStatus.CONFIRMED) {
             return CompletableFuture.completedFuture(AttemptResult.discarded("its endpoint has unsubscribed"));
         }
+        if (attributes.protocol() == SubscriptionProtocol.LAMBDA) {
+            return invoke(push);
+        }
         if (!attributes.protocol().isHttp()) {
-            return CompletableFuture.completedFuture(discard(push, attributes.protocol()));
+            return discard(push, "Polyqueue sends nothing by the protocol " + attributes.protocol().wireName());
         }
         DeliveryPolicy policy = policy(push.topic(), push.subscription());
         return http.post(push.subscription().endpoint().address(), policy, () -> httpMessage(push))
                 .thenApply(SnsPushSender::resultOf);
     }
 
-    private AttemptResult discard(Push push, SubscriptionProtocol protocol) {
-        String reason = "Polyqueue sends nothing by the protocol " + protocol.wireName();
+    private CompletableFuture<AttemptResult> invoke(Push push) {
+        Endpoint endpoint = functions.endpointOf(push.topic(), push.subscription()).orElse(null);
+        if (endpoint == null) {
+            return discard(push, FunctionDelivery.whyNoEndpoint(push.subscription()));
+        }
+        // As for a queue, rendering such an event would take many times the memory that its push has reserved
+        if (notification(push).escapeBytes() > MAX_EVENT_BYTES) {
+            return CompletableFuture.completedFuture(AttemptResult.failedPermanently(
+                    "its escaped control characters alone exceed the limit of an event, which is " + MAX_EVENT_BYTES + " bytes"));
+        }
+        return functions.invoke(push.topic().account(), endpoint, () -> notification(push).event(push.subscription()));
+    }
+
+    private CompletableFuture<AttemptResult> discard(Push push, String reason) {
         String warning = "Subscription %s of topic %s gets no messages: %s"
                 .formatted(push.subscription().name(), push.topic().key().name(), reason);
-        if (!protocol.isForPeople()) { // a test awaits texts and mails as events, and expects nothing to be sent
+        // A test awaits texts and mails as events, and expects nothing to be sent
+        if (!attributes(push).protocol().isForPeople()) {
             warnings.add(push.topic().account(), warning);
         }
         if (loggedAsUndeliverable.add(push.subscription().id())) {
             log.warn(warning);
         }
-        return AttemptResult.discarded(reason);
+        return CompletableFuture.completedFuture(AttemptResult.discarded(reason));
     }
 
     private HttpMessage httpMessage(Push push) {
@@ -230,12 +259,21 @@ class SnsPushSender implements PushSender {
                 : AttemptResult.failed(failure);
     }
 
-    /** Retries only HTTP deliveries. A message that a queue refuses is not retried (contract section 5.7). */
+    /** A message that a queue refuses is not retried (contract section 5.7). */
     @Override
     public OptionalLong retryDelayMillis(Push push) {
-        return attributes(push).protocol().isHttp()
+        SubscriptionProtocol protocol = attributes(push).protocol();
+        if (protocol == SubscriptionProtocol.LAMBDA) {
+            return FunctionRetries.ifNotReached(push, clocks.now(push.topic().account()));
+        }
+        return protocol.isHttp()
                 ? policy(push.topic(), push.subscription()).pauseMillis(push.failures() + 1)
                 : OptionalLong.empty();
+    }
+
+    @Override
+    public OptionalLong processingRetryDelayMillis(Push push) {
+        return FunctionRetries.afterError(push);
     }
 
     @Override

@@ -16,9 +16,11 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
+import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
 import dev.polyqueue.api.aws.sns.publish.SnsPublishService;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Api;
@@ -57,13 +59,16 @@ class SnsTopicActions implements TopicActions {
     private final AwsSettings settings;
     private final Clocks clocks;
     private final SnsPublishService messages;
+    private final FunctionDelivery functions;
 
     SnsTopicActions(
             TopicService topics,
             PushPolicy pushPolicy,
             AwsSettings settings,
             Clocks clocks,
-            SnsPublishService messages) {
+            SnsPublishService messages,
+            FunctionDelivery functions) {
+        this.functions = functions;
         this.messages = messages;
         this.topics = topics;
         this.pushPolicy = pushPolicy;
@@ -100,7 +105,7 @@ class SnsTopicActions implements TopicActions {
     }
 
     @Override
-    public SubscriptionDescription describe(Subscription subscription) {
+    public SubscriptionDescription describe(Topic topic, Subscription subscription) {
         SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
         Map<String, String> shown = new TreeMap<>(attributes.stored());
         shown.keySet().retainAll(POLICIES);
@@ -113,15 +118,19 @@ class SnsTopicActions implements TopicActions {
                 attributes.protocol().wireName() + (attributes.raw() ? ", raw" : ""),
                 shown.get(FILTER_POLICY),
                 attributes.status() == SubscriptionStatus.PENDING,
-                whyNoDeliveries(attributes),
+                whyNoDeliveries(topic, subscription),
                 shown);
     }
 
-    private static @Nullable String whyNoDeliveries(SubscriptionAttributes attributes) {
+    private @Nullable String whyNoDeliveries(Topic topic, Subscription subscription) {
+        SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
         if (attributes.status() == SubscriptionStatus.PENDING) {
             return "Pending confirmation. It never gets what is published meanwhile.";
         }
-        return attributes.protocol().delivers()
+        if (attributes.protocol() == SubscriptionProtocol.LAMBDA) {
+            return functions.endpointOf(topic, subscription).isPresent() ? null : FunctionDelivery.whyNoEndpoint(subscription) + ".";
+        }
+        return attributes.protocol().isQueueOrHttp()
                 ? null
                 : "Polyqueue sends nothing by the protocol "
                         + attributes.protocol().wireName() + ".";
@@ -152,7 +161,7 @@ class SnsTopicActions implements TopicActions {
         Placement placement = Placement.of(
                 SubscriptionAttributes.of(subscription).owner(), topic.key().region());
         Map<String, String> attributes = new RequestDeclaration(body)
-                .unchangeable(SubscriptionReader.QUEUE, PROTOCOL, SubscriptionReader.ENDPOINT)
+                .unchangeable(SubscriptionReader.QUEUE, SubscriptionReader.FUNCTION, PROTOCOL, SubscriptionReader.ENDPOINT)
                 .read((value, problems) -> SubscriptionReader.readChanges(value, rules(topic), placement, problems));
         edit(topic, locked -> {
             Subscription current = current(locked, subscription);

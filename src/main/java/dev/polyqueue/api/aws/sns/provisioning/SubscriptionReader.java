@@ -10,17 +10,20 @@ import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttri
 
 import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +39,9 @@ final class SubscriptionReader {
     /** Names the subscribed queue: an alternative to protocol and endpoint that needs no ARN. */
     static final String QUEUE = "queue";
 
+    /** Names the subscribed function, in the same way. */
+    static final String FUNCTION = "function";
+
     /** Names the dead-letter queue: an alternative to {@code RedrivePolicy} that needs no ARN. */
     private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
 
@@ -44,7 +50,7 @@ final class SubscriptionReader {
             List.of(RAW, FILTER_POLICY_SCOPE, FILTER_POLICY, DELIVERY_POLICY, REDRIVE_POLICY);
 
     private static final List<String> KEYS = Stream.concat(
-                    Stream.of(QUEUE, PROTOCOL, ENDPOINT, DEAD_LETTER_QUEUE, ROLE_ARN), ATTRIBUTES.stream())
+                    Stream.of(QUEUE, FUNCTION, PROTOCOL, ENDPOINT, DEAD_LETTER_QUEUE, ROLE_ARN), ATTRIBUTES.stream())
             .toList();
 
     private final Section section;
@@ -87,11 +93,17 @@ final class SubscriptionReader {
 
     private @Nullable DeclaredSubscription read() {
         boolean hasProtocolOrEndpoint = section.value(PROTOCOL) != null || section.value(ENDPOINT) != null;
-        if (hasProtocolOrEndpoint == (section.value(QUEUE) != null)) {
-            problems.add(section.location(), "an SNS subscription requires either queue, or Protocol and Endpoint");
+        boolean hasQueue = section.value(QUEUE) != null;
+        boolean hasFunction = section.value(FUNCTION) != null;
+        if (Collections.frequency(List.of(hasProtocolOrEndpoint, hasQueue, hasFunction), true) != 1) {
+            problems.add(section.location(), "an SNS subscription requires either queue, function, or Protocol and Endpoint");
             return null;
         }
-        if (!hasProtocolOrEndpoint) {
+        if (hasFunction) {
+            String function = functionArn();
+            return function == null ? null : read("lambda", function, FUNCTION);
+        }
+        if (hasQueue) {
             String queue = queueArn(QUEUE);
             return queue == null ? null : read("sqs", queue, QUEUE);
         }
@@ -157,6 +169,20 @@ final class SubscriptionReader {
         }
         String queue = queueArn(DEAD_LETTER_QUEUE);
         return queue == null ? null : Json.write(Map.of("deadLetterTargetArn", queue));
+    }
+
+    /** The ARN of the subscribed function, in the subscription's account and region; null if the name is invalid. */
+    private @Nullable String functionArn() {
+        String name = section.text(FUNCTION);
+        if (name == null) {
+            return null;
+        }
+        String arn = FunctionArn.of(new FunctionKey(placement.account(), placement.region(), name)).toString();
+        if (FunctionArn.parse(arn).isEmpty()) {
+            problems.add(section.location(FUNCTION), "function must be the name of a function, not \"" + name + "\"");
+            return null;
+        }
+        return arn;
     }
 
     /** The ARN of the queue that a key names, in the subscription's account and region; null if the name is invalid. */

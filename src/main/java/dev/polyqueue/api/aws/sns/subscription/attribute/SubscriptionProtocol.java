@@ -39,11 +39,6 @@ public enum SubscriptionProtocol {
         return this == SMS || this == EMAIL || this == EMAIL_JSON;
     }
 
-    /** Whether Polyqueue sends anything to such endpoints. */
-    public boolean delivers() {
-        return isQueueOrHttp() || this == LAMBDA;
-    }
-
     /** Whether the endpoint can get any body, such as a raw message or a confirmation. */
     public boolean isQueueOrHttp() {
         return this == SQS || isHttp();

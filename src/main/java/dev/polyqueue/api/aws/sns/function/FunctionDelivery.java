@@ -1,0 +1,92 @@
+package dev.polyqueue.api.aws.sns.function;
+
+import dev.polyqueue.api.aws.lambda.Endpoint;
+import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
+import dev.polyqueue.api.aws.lambda.invoke.Invoker;
+import dev.polyqueue.api.aws.lambda.invoke.Outcome;
+import dev.polyqueue.api.aws.lambda.invoke.Place;
+import dev.polyqueue.api.aws.lambda.invoke.Target;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.topic.AttemptResult;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
+
+/**
+ * Invokes the function of a subscription. On AWS, SNS hands the event to Lambda, which queues it and does the retries.
+ * Local endpoints have no such queue, so this plays both parts.
+ */
+@Component
+public class FunctionDelivery {
+
+    private final Endpoints endpoints;
+    private final Invoker invoker;
+
+    /** The requests for a place that have not been granted yet, with their accounts. */
+    private final Map<CompletableFuture<Place>, String> waiting = new ConcurrentHashMap<>();
+
+    FunctionDelivery(Endpoints endpoints, Invoker invoker) {
+        this.endpoints = endpoints;
+        this.invoker = invoker;
+    }
+
+    /** The endpoint of the function that the ARN names, in the topic's account and region; empty if it has none. */
+    public Optional<Endpoint> endpointOf(Topic topic, Subscription subscription) {
+        return functionOf(subscription)
+                .map(arn -> new FunctionKey(topic.account(), topic.key().region(), arn.name()))
+                .flatMap(endpoints::find);
+    }
+
+    /** Explains why {@link #endpointOf} finds nothing, in a sentence without a full stop. */
+    public static String whyNoEndpoint(Subscription subscription) {
+        return functionOf(subscription)
+                .map(arn -> "The function " + arn.name() + " has no endpoint. Set POLYQUEUE_LAMBDA_ENDPOINT, or "
+                        + "declare the function with an endpoint in a queue file")
+                .orElse("Its endpoint is not the ARN of a function");
+    }
+
+    private static Optional<FunctionArn> functionOf(Subscription subscription) {
+        return FunctionArn.parse(subscription.endpoint().address());
+    }
+
+    /**
+     * Makes one attempt, when the endpoint has a free place. Returns at once. The future fails only if the attempt is
+     * {@link #withdraw withdrawn}.
+     *
+     * @param event called on another thread, and may block
+     */
+    public CompletableFuture<AttemptResult> invoke(String account, Endpoint endpoint, Supplier<byte[]> event) {
+        Target target = new Target(
+                endpoint.url().toString(), endpoint.concurrency(), endpoint.timeout(), endpoint.allowEmptyAnswer());
+        CompletableFuture<Place> place = invoker.awaitPlace(account, target);
+        waiting.put(place, account);
+        return place.whenComplete((granted, withdrawal) -> waiting.remove(place))
+                .thenCompose(granted -> granted.invoke(event))
+                .thenApply(FunctionDelivery::resultOf);
+    }
+
+    private static AttemptResult resultOf(Outcome outcome) {
+        return switch (outcome.kind()) {
+            case SUCCESS -> AttemptResult.ACCEPTED;
+            case FUNCTION_ERROR -> AttemptResult.processingFailed(outcome.reason());
+            case NOT_REACHED -> AttemptResult.failed(outcome.reason());
+            case UNKNOWN_FUNCTION -> AttemptResult.failedPermanently(outcome.reason());
+        };
+    }
+
+    /** Ends the attempts of these accounts that still wait for a place, after their pushes have been discarded. */
+    public void withdraw(Collection<String> accounts) {
+        waiting.forEach((place, account) -> {
+            if (accounts.contains(account)) {
+                place.cancel(false);
+            }
+        });
+    }
+}
