@@ -106,7 +106,9 @@ public final class Dispatcher implements AutoCloseable {
      * @param executor runs the blocking database calls
      */
     public CompletableFuture<?> fastForward(String account, long until, Duration maxWait, Executor executor) {
-        return new FastForward(store, backlogs, topics, inFlight, leases, throttle, attempts, clocks, account, until, maxWait, executor)
+        return new FastForward(
+                        store, backlogs, topics, inFlight, leases, throttle, attempts, clocks, account, until, maxWait,
+                        executor)
                 .run();
     }
 

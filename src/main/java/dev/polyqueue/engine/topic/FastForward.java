@@ -90,7 +90,8 @@ final class FastForward {
     CompletableFuture<?> run() {
         return awaitRunningAndLease()
                 // The dispatcher starts further pushes until all are leased, and their retries may be due too.
-                .thenCompose(leased -> running().isEmpty() ? CompletableFuture.completedFuture(null) : awaitRunningAndLease())
+                .thenCompose(leased ->
+                        running().isEmpty() ? CompletableFuture.completedFuture(null) : awaitRunningAndLease())
                 .thenCompose(leased -> attemptLeased());
     }
 
@@ -275,7 +276,9 @@ final class FastForward {
             return false;
         }
         try {
-            started.add(new Running(reserved.subscription.id(), attempts.attempt(push).thenCompose(result -> end(due, attempt, result))));
+            started.add(new Running(
+                    reserved.subscription.id(),
+                    attempts.attempt(push).thenCompose(result -> end(due, attempt, result))));
             return true;
         } catch (RuntimeException cannotFindQueue) {
             inFlight.end(attempt);
@@ -297,7 +300,9 @@ final class FastForward {
      */
     private synchronized CompletableFuture<?> end(DuePush due, InFlightPush attempt, Result result) {
         Retry retry = result.retry();
-        if (retry != null && retry.dueAt() <= until && !tooSlow.contains(due.lease().subscriptionId())) {
+        if (retry != null
+                && retry.dueAt() <= until
+                && !tooSlow.contains(due.lease().subscriptionId())) {
             inFlight.end(attempt);
             attempts.report(attempt.push(), result);
             waiting.add(due.again(retry.dueAt(), retry.failures()));

@@ -25,7 +25,11 @@ final class InFlightPushes {
 
         /** The stored push, which is due when its lease ends. */
         DuePush asStored() {
-            return new DuePush(lease, lease.until(), push.failureCounts(), push.publication().draft().bytes());
+            return new DuePush(
+                    lease,
+                    lease.until(),
+                    push.failureCounts(),
+                    push.publication().draft().bytes());
         }
     }
 
@@ -172,7 +176,9 @@ final class InFlightPushes {
     synchronized List<Running> running(String account) {
         return inProgress.entrySet().stream()
                 .filter(push -> push.getValue().push().topic().account().equals(account))
-                .map(push -> new Running(push.getKey().subscriptionId(), awaited.computeIfAbsent(push.getKey(), key -> new CompletableFuture<>())))
+                .map(push -> new Running(
+                        push.getKey().subscriptionId(),
+                        awaited.computeIfAbsent(push.getKey(), key -> new CompletableFuture<>())))
                 .toList();
     }
 

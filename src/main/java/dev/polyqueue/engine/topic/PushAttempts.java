@@ -156,12 +156,18 @@ final class PushAttempts {
 
     /** Returns the result of a failed attempt: a retry if one is left and the message lives until then. */
     Result failed(Push push, @Nullable String reason) {
-        Retry retry = retry(push, pushSender(push).retryDelayMillis(push), push.failureCounts().plusDeliveryFailure());
+        Retry retry = retry(
+                push,
+                pushSender(push).retryDelayMillis(push),
+                push.failureCounts().plusDeliveryFailure());
         return retry == null ? givenUp(push, reason) : new Result(Outcome.FAILED, retry, null, reason);
     }
 
     private Result processingFailed(Push push, @Nullable String reason) {
-        Retry retry = retry(push, pushSender(push).processingRetryDelayMillis(push), push.failureCounts().plusProcessingFailure());
+        Retry retry = retry(
+                push,
+                pushSender(push).processingRetryDelayMillis(push),
+                push.failureCounts().plusProcessingFailure());
         return new Result(retry == null ? Outcome.DROPPED : Outcome.FAILED, retry, null, reason);
     }
 

@@ -279,7 +279,10 @@ class PushRepository {
                         .param("limit", ints(shard.rows(), Search::limit))
                         .param("now", longs(shard.rows(), Search::now))
                         .query((row, n) -> new DuePush(
-                                leaseOf(row), row.getLong("due_at"), new FailureCounts(row.getInt("failures"), row.getInt("processing_failures")), row.getLong("bytes")))
+                                leaseOf(row),
+                                row.getLong("due_at"),
+                                new FailureCounts(row.getInt("failures"), row.getInt("processing_failures")),
+                                row.getLong("bytes")))
                         .list()
                         .stream())
                 .toList();
@@ -329,8 +332,12 @@ class PushRepository {
                 .flatMap(shard -> leases(withLeases(
                                 shard.sql(jdbc, POSTPONE),
                                 shard.rows().stream().map(Postpone::lease).toList())
-                        .param("failures", ints(shard.rows(), change -> change.failures().total()))
-.param("processingFailures", ints(shard.rows(), change -> change.failures().inProcessing()))
+                        .param(
+                                "failures",
+                                ints(shard.rows(), change -> change.failures().total()))
+                        .param(
+                                "processingFailures",
+                                ints(shard.rows(), change -> change.failures().inProcessing()))
                         .param("nextDueAt", longs(shard.rows(), Postpone::dueAt))))
                 .toList();
     }

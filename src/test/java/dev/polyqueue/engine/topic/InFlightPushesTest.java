@@ -100,7 +100,8 @@ class InFlightPushesTest {
     @Test
     void endpointsThatAreArnsShareTheSlotsOfOneHost() {
         assertThat(Endpoint.external("arn:aws:lambda:us-east-1:1:function:a").host())
-                .isEqualTo(Endpoint.external("arn:aws:lambda:us-east-1:2:function:b").host());
+                .isEqualTo(Endpoint.external("arn:aws:lambda:us-east-1:2:function:b")
+                        .host());
         assertThat(new Endpoint("arn:aws:sqs:us-east-1:1:a", "a").host())
                 .isNotEqualTo(new Endpoint("arn:aws:sqs:us-east-1:1:b", "b").host());
     }

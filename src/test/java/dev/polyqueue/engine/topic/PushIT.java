@@ -462,13 +462,15 @@ class PushIT {
         await().until(() -> PUSH_SENDER.tries("hangs-later").size() == 2);
         answer.complete(true);
 
-        await().until(() -> engine.stored(atOnce).isEmpty() && engine.stored(later).isEmpty());
+        await().until(() ->
+                engine.stored(atOnce).isEmpty() && engine.stored(later).isEmpty());
         assertThat(PUSH_SENDER.tries("hangs-at-once")).hasSize(1);
         assertThat(PUSH_SENDER.tries("hangs-later")).hasSize(2);
     }
 
     private static void fastForward(long until, Duration maxWait) {
-        TopicFixture.get(server.bean(Dispatcher.class).fastForward(TopicFixture.ACCOUNT, until, maxWait, Runnable::run));
+        TopicFixture.get(
+                server.bean(Dispatcher.class).fastForward(TopicFixture.ACCOUNT, until, maxWait, Runnable::run));
     }
 
     /** Moves the clock from one attempt to the next until the push is dropped. Returns the pauses. */

@@ -79,7 +79,8 @@ class ConsoleTopicService {
                 subscriptions.stream()
                         .filter(subscription ->
                                 topicApis.latestFailure(topic, subscription).isPresent())
-                        .map(subscription -> actions.describe(topic, subscription).label())
+                        .map(subscription ->
+                                actions.describe(topic, subscription).label())
                         .toList());
     }
 

@@ -135,18 +135,23 @@ final class Notification {
             members.put("Signature", signature.value());
             members.put(inEvent ? "SigningCertUrl" : "SigningCertURL", signature.certificateUrl());
         }
-        members.put(inEvent ? "UnsubscribeUrl" : "UnsubscribeURL", base + "/?Action=Unsubscribe&SubscriptionArn=" + topicArn + ":");
+        members.put(
+                inEvent ? "UnsubscribeUrl" : "UnsubscribeURL",
+                base + "/?Action=Unsubscribe&SubscriptionArn=" + topicArn + ":");
         byte[] json = JsonMapper.shared().writeValueAsBytes(members);
         byte[] head = Arrays.copyOf(json, json.length - "\"}".length());
-        String tail = attributes().isEmpty() && !inEvent ? "\"}" : "\",\"MessageAttributes\":" + attributesInJson(inEvent) + "}";
+        String tail = attributes().isEmpty() && !inEvent
+                ? "\"}"
+                : "\",\"MessageAttributes\":" + attributesInJson(inEvent) + "}";
         return Payload.envelope(head, tail.getBytes(StandardCharsets.UTF_8));
     }
 
     private String attributesInJson(boolean inEvent) {
         ObjectNode json = JsonMapper.shared().createObjectNode();
         attributes()
-                .forEach(each ->
-                        json.putObject(each.name()).put("Type", inEvent ? typeInEvent(each.type()) : each.type()).put("Value", each.textOrBase64()));
+                .forEach(each -> json.putObject(each.name())
+                        .put("Type", inEvent ? typeInEvent(each.type()) : each.type())
+                        .put("Value", each.textOrBase64()));
         return json.toString();
     }
 

@@ -51,7 +51,8 @@ record Payload(byte[] head, byte @Nullable [] tail, List<Attribute> attributes, 
     byte[] bodyBetween(String before, Subscription subscription, String after) {
         List<byte[]> parts =
                 List.of(utf8(before), head, utf8(subscription.name()), Objects.requireNonNull(tail), utf8(after));
-        ByteBuffer body = ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
+        ByteBuffer body =
+                ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
         parts.forEach(body::put);
         return body.array();
     }

@@ -203,7 +203,10 @@ class SnsPushSender implements PushSender {
             return invoke(push);
         }
         if (!attributes.protocol().isHttp()) {
-            return discard(push, "Polyqueue sends nothing by the protocol " + attributes.protocol().wireName());
+            return discard(
+                    push,
+                    "Polyqueue sends nothing by the protocol "
+                            + attributes.protocol().wireName());
         }
         DeliveryPolicy policy = policy(push.topic(), push.subscription());
         return http.post(push.subscription().endpoint().address(), policy, () -> httpMessage(push))
@@ -211,16 +214,19 @@ class SnsPushSender implements PushSender {
     }
 
     private CompletableFuture<AttemptResult> invoke(Push push) {
-        Endpoint endpoint = functions.endpointOf(push.topic(), push.subscription()).orElse(null);
+        Endpoint endpoint =
+                functions.endpointOf(push.topic(), push.subscription()).orElse(null);
         if (endpoint == null) {
             return discard(push, FunctionDelivery.whyNoEndpoint(push.subscription()));
         }
         // As for a queue, rendering such an event would take many times the memory that its push has reserved
         if (notification(push).escapeBytes() > MAX_EVENT_BYTES) {
             return CompletableFuture.completedFuture(AttemptResult.failedPermanently(
-                    "its escaped control characters alone exceed the limit of an event, which is " + MAX_EVENT_BYTES + " bytes"));
+                    "its escaped control characters alone exceed the limit of an event, which is " + MAX_EVENT_BYTES
+                            + " bytes"));
         }
-        return functions.invoke(push.topic().account(), endpoint, () -> notification(push).event(push.subscription()));
+        return functions.invoke(
+                push.topic().account(), endpoint, () -> notification(push).event(push.subscription()));
     }
 
     private CompletableFuture<AttemptResult> discard(Push push, String reason) {

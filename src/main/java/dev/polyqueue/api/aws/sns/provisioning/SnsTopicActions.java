@@ -128,7 +128,9 @@ class SnsTopicActions implements TopicActions {
             return "Pending confirmation. It never gets what is published meanwhile.";
         }
         if (attributes.protocol() == SubscriptionProtocol.LAMBDA) {
-            return functions.endpointOf(topic, subscription).isPresent() ? null : FunctionDelivery.whyNoEndpoint(subscription) + ".";
+            return functions.endpointOf(topic, subscription).isPresent()
+                    ? null
+                    : FunctionDelivery.whyNoEndpoint(subscription) + ".";
         }
         return attributes.protocol().isQueueOrHttp()
                 ? null
@@ -161,7 +163,8 @@ class SnsTopicActions implements TopicActions {
         Placement placement = Placement.of(
                 SubscriptionAttributes.of(subscription).owner(), topic.key().region());
         Map<String, String> attributes = new RequestDeclaration(body)
-                .unchangeable(SubscriptionReader.QUEUE, SubscriptionReader.FUNCTION, PROTOCOL, SubscriptionReader.ENDPOINT)
+                .unchangeable(
+                        SubscriptionReader.QUEUE, SubscriptionReader.FUNCTION, PROTOCOL, SubscriptionReader.ENDPOINT)
                 .read((value, problems) -> SubscriptionReader.readChanges(value, rules(topic), placement, problems));
         edit(topic, locked -> {
             Subscription current = current(locked, subscription);

@@ -96,7 +96,9 @@ final class SubscriptionReader {
         boolean hasQueue = section.value(QUEUE) != null;
         boolean hasFunction = section.value(FUNCTION) != null;
         if (Collections.frequency(List.of(hasProtocolOrEndpoint, hasQueue, hasFunction), true) != 1) {
-            problems.add(section.location(), "an SNS subscription requires either queue, function, or Protocol and Endpoint");
+            problems.add(
+                    section.location(),
+                    "an SNS subscription requires either queue, function, or Protocol and Endpoint");
             return null;
         }
         if (hasFunction) {
@@ -177,7 +179,8 @@ final class SubscriptionReader {
         if (name == null) {
             return null;
         }
-        String arn = FunctionArn.of(new FunctionKey(placement.account(), placement.region(), name)).toString();
+        String arn = FunctionArn.of(new FunctionKey(placement.account(), placement.region(), name))
+                .toString();
         if (FunctionArn.parse(arn).isEmpty()) {
             problems.add(section.location(FUNCTION), "function must be the name of a function, not \"" + name + "\"");
             return null;

@@ -94,9 +94,13 @@ class TopicSubscriptionIT {
                     assertThat(message.getSigningCertUrl()).endsWith(".pem");
                     assertThat(message.getUnsubscribeUrl()).endsWith("SubscriptionArn=" + subscription);
                     assertThat(message.getMessageAttributes().entrySet())
-                            .map(each -> each.getKey() + " " + each.getValue().getType() + " " + each.getValue().getValue())
+                            .map(each -> each.getKey() + " " + each.getValue().getType() + " "
+                                    + each.getValue().getValue())
                             .containsExactlyInAnyOrder(
-                                    "color String red", "total String 4.5", "sizes String [\"S\",1]", "logo Binary cG5n");
+                                    "color String red",
+                                    "total String 4.5",
+                                    "sizes String [\"S\",1]",
+                                    "logo Binary cG5n");
                 });
     }
 
@@ -109,7 +113,8 @@ class TopicSubscriptionIT {
 
         sns.publish(topic, "x");
 
-        ObjectNode expected = json(sns.bodies(queue).get(0).replace(ofQueue, subscription)).asObject();
+        ObjectNode expected =
+                json(sns.bodies(queue).get(0).replace(ofQueue, subscription)).asObject();
         expected.set("SigningCertUrl", expected.remove("SigningCertURL"));
         expected.set("UnsubscribeUrl", expected.remove("UnsubscribeURL"));
         expected.putNull("Subject").putObject("MessageAttributes");
@@ -154,7 +159,9 @@ class TopicSubscriptionIT {
         advance(SIX_HOURS + 1);
 
         assertThat(times).containsExactly(0L, 60_000L, 180_000L);
-        assertThat(endpoint.invocations()).extracting(Invocation::event).containsOnly(endpoint.invocations().get(0).event());
+        assertThat(endpoint.invocations())
+                .extracting(Invocation::event)
+                .containsOnly(endpoint.invocations().get(0).event());
         assertThat(sns.bodies(deadLetters)).isEmpty();
         assertThat(tools.get("events").body().toString()).contains("ValueError: no such order");
     }
@@ -205,7 +212,9 @@ class TopicSubscriptionIT {
         assertThat(sns.bodies(deadLetters)).isEmpty();
         advance(300);
         assertThat(sns.bodies(deadLetters)).hasSize(1);
-        assertThat(seconds).startsWith(0L, 1L, 3L, 7L, 15L, 31L, 63L, 127L, 255L, 511L, 811L, 1_111L).endsWith(21_511L);
+        assertThat(seconds)
+                .startsWith(0L, 1L, 3L, 7L, 15L, 31L, 63L, 127L, 255L, 511L, 811L, 1_111L)
+                .endsWith(21_511L);
     }
 
     @Test
@@ -216,7 +225,8 @@ class TopicSubscriptionIT {
 
         sns.publish(topic, "x");
 
-        JsonNode envelope = json(await().until(() -> sns.bodies(deadLetters), bodies -> !bodies.isEmpty()).get(0));
+        JsonNode envelope = json(await().until(() -> sns.bodies(deadLetters), bodies -> !bodies.isEmpty())
+                .get(0));
         assertThat(envelope.path("Message").asString()).isEqualTo("x");
         assertThat(envelope.has("UnsubscribeURL")).isTrue();
         assertThat(invocationsAfter(3_600)).isEqualTo(1);
@@ -322,7 +332,9 @@ class TopicSubscriptionIT {
     private void declare(String url) {
         sns.server
                 .bean(FunctionService.class)
-                .createFunction(new FunctionKey(sns.account, Sns.REGION, "bill"), new FunctionDefinition(url, null, null, false))
+                .createFunction(
+                        new FunctionKey(sns.account, Sns.REGION, "bill"),
+                        new FunctionDefinition(url, null, null, false))
                 .orElseThrow();
     }
 
@@ -341,7 +353,8 @@ class TopicSubscriptionIT {
 
     /** Waits for the invocations that are running or become due. */
     private void advance(int seconds) {
-        assertThat(tools.post("clock/advance", "{\"by\":\"" + seconds + "s\"}").status()).isEqualTo(200);
+        assertThat(tools.post("clock/advance", "{\"by\":\"" + seconds + "s\"}").status())
+                .isEqualTo(200);
     }
 
     private int invocationsAfter(int seconds) {
