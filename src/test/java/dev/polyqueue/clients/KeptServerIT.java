@@ -457,6 +457,8 @@ class KeptServerIT {
     /** Leaves things in the default accounts and in another one, none of which a client deletes. */
     private static void leaveTraces(String url) throws Exception {
         String queues = "{'queues': '{sqs: {queues: [{name: stale}]}, sns: {topics: [{name: stale}]},"
+                + " lambda: {functions: [{name: stale, endpoint: http://localhost:9,"
+                + " triggers: [{queue: stale, Enabled: false}]}]},"
                 + " oci: {compartmentId: stale, queues: [{displayName: stale}]},"
                 + " mns: {queues: [{name: stale}], topics: [{name: stale}]}}'}";
         call(url, "PUT", "accounts/default", queues);

@@ -34,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.StandardEnvironment;
 
@@ -65,14 +66,21 @@ class StartsTogetherIT {
         assertThat(made).doesNotHaveDuplicates().hasSize(17);
     }
 
+    /** The other server's listener fails at first, as during an outage of the database, and must be called again. */
     private static void assertMappingsAreShared(TestServer one, TestServer other) {
         FunctionRegistry registry = other.bean(FunctionRegistry.class);
         await().until(() -> registry.current().mappings().size() == 1);
+        AtomicInteger calls = new AtomicInteger();
+        registry.onChange(functions -> {
+            if (functions.mappings().isEmpty() && calls.incrementAndGet() == 1) {
+                throw new IllegalStateException("injected");
+            }
+        });
 
         one.bean(FunctionService.class)
                 .deleteMapping(registry.current().mappings().get(0).id());
 
-        await().until(() -> registry.current().mappings().isEmpty());
+        await().until(() -> calls.get() > 1);
     }
 
     private static Problems apply(TestServer node, CyclicBarrier together, List<String> made) throws Exception {

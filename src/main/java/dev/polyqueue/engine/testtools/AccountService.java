@@ -85,7 +85,7 @@ public class AccountService {
         repository.discardPushes(account);
     }
 
-    /** Takes a snapshot of the queues with their messages and the topics with their subscriptions. */
+    /** Takes a snapshot of the queues with their messages, the topics with their subscriptions, and the functions. */
     public Snapshot takeSnapshot(String account, String name) {
         return repository.takeSnapshot(account, name, clocks.now(account));
     }

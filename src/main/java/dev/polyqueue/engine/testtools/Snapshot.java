@@ -3,7 +3,7 @@ package dev.polyqueue.engine.testtools;
 import java.time.Duration;
 
 /**
- * A saved copy of an account's queues, topics and messages.
+ * A saved copy of an account's queues, topics, functions and messages.
  *
  * @param queues the number of queues
  * @param messages the number of messages in all consumer groups

@@ -43,6 +43,7 @@ final class ConfigurationPage {
             Map.entry("polyqueue.aws", "Amazon SQS and SNS"),
             Map.entry("polyqueue.sqs", "Amazon SQS"),
             Map.entry("polyqueue.sns", "Amazon SNS"),
+            Map.entry("polyqueue.lambda", "Lambda functions"),
             Map.entry("polyqueue.oci", "OCI Queue"),
             Map.entry("polyqueue.mns", "Alibaba Cloud MNS"),
             Map.entry("polyqueue.push", "Pushes of topics to HTTP endpoints"),
