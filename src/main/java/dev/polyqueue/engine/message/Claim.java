@@ -27,6 +27,11 @@ public interface Claim {
     @Nullable
     ClaimRequest request();
 
+    /** Whether the receivers still want what {@link #request} has returned. Asked before a claim is tried again. */
+    default boolean isWanted() {
+        return true;
+    }
+
     /** Reports the deliveries to observers, in commit order, before {@link #claimed} hands them out. */
     void committed(List<List<Delivery>> deliveriesByReceiver);
 

@@ -306,6 +306,11 @@ final class ConsumerGroupReceivers implements Claim {
     }
 
     @Override
+    public synchronized boolean isWanted() {
+        return served.stream().allMatch(Receiver::isCallerWaiting);
+    }
+
+    @Override
     public void committed(List<List<Delivery>> deliveriesByReceiver) {
         List<Receiver> claimedFor;
         synchronized (this) {

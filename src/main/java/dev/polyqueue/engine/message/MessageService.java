@@ -272,7 +272,7 @@ public class MessageService {
         return done.thenApply(settled -> {
             Iterator<Settled> results = settled.iterator();
             return items.stream()
-                    .map(item -> current.contains(item) ? results.next() : Settled.GONE)
+                    .map(item -> isCurrent(queue, receipt.apply(item), sentAfter) ? results.next() : Settled.GONE)
                     .toList();
         });
     }

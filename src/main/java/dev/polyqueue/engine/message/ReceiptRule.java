@@ -10,7 +10,7 @@ public enum ReceiptRule {
     IN_FLIGHT,
     /**
      * As {@link #IN_FLIGHT}, and only until it is used to change the visibility (MNS). On standard queues, the two are
-     * the same.
+     * the same. This makes a visibility change conditional: it has no effect if another change came first.
      */
     ONCE;
 

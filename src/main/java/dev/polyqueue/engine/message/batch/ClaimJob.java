@@ -109,6 +109,10 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         }
     }
 
+    boolean isWanted() {
+        return claim.isWanted();
+    }
+
     boolean lacksMemory(ClaimResult result) {
         return request != null && result.lacksMemory();
     }

@@ -6,6 +6,7 @@ import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Claim;
+import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.JointWrite;
@@ -145,7 +146,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
                     } else if (!job.lacksMemory(result)) {
                         job.deliver(result);
                     } else if (attemptsLeft > 1) {
-                        MEMORY_PAUSE.execute(() -> submitClaim(job.again(), attemptsLeft - 1));
+                        MEMORY_PAUSE.execute(() -> repeatClaim(job, result, attemptsLeft - 1));
                     } else {
                         job.failReceivers(new OverloadedException());
                     }
@@ -156,6 +157,15 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
                     return false;
                 });
         writer.submit(job);
+    }
+
+    /** Ends the claim instead if one of its receivers has left. The next claim then serves the others. */
+    private void repeatClaim(ClaimJob job, ClaimResult nothing, int attemptsLeft) {
+        if (job.isWanted()) {
+            submitClaim(job.again(), attemptsLeft);
+        } else {
+            job.deliver(nothing);
+        }
     }
 
     @Override

@@ -8,6 +8,9 @@ import dev.polyqueue.api.aws.protocol.Utf8Bytes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes the system attributes that the receiver wants
  * @param messageAttributes the sender's attributes that the receiver wants
  */
-record ReceivedMessage(
+public record ReceivedMessage(
         String messageId,
         String receiptHandle,
         @JsonProperty("MD5OfBody") String md5OfBody,
@@ -32,6 +35,21 @@ record ReceivedMessage(
     private static final int MESSAGE_OVERHEAD = 600;
 
     private static final int ATTRIBUTE_OVERHEAD = 120;
+
+    /** A delivery with all its attributes. */
+    public static ReceivedMessage of(Queue queue, Delivery delivery, String receiptHandle) {
+        Message message = delivery.message();
+        return of(
+                message,
+                receiptHandle,
+                SystemAttribute.values(
+                        EnumSet.allOf(SystemAttribute.class),
+                        queue,
+                        message,
+                        delivery.receiveCount(),
+                        delivery.firstReceivedAt()),
+                message.attributes().user());
+    }
 
     static ReceivedMessage of(
             Message message, String receiptHandle, Map<String, String> systemAttributes, List<Attribute> attributes) {

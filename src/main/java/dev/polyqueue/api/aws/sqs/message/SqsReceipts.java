@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads and writes receipt handles, and determines how long they are valid (contract section 5.2). */
 @Component
-class SqsReceipts {
+public class SqsReceipts {
 
     private final ReceiptHandles handles;
 
@@ -26,7 +26,7 @@ class SqsReceipts {
         return receipt;
     }
 
-    String write(Receipt receipt) {
+    public String write(Receipt receipt) {
         return handles.encode(receipt);
     }
 
@@ -34,7 +34,7 @@ class SqsReceipts {
      * A standard queue accepts every receipt handle of a message; a FIFO queue accepts only that of the current
      * delivery.
      */
-    static ReceiptRule rule(Queue queue) {
+    public static ReceiptRule rule(Queue queue) {
         return queue.isFifo() ? ReceiptRule.IN_FLIGHT : ReceiptRule.ANY;
     }
 }

@@ -1,0 +1,78 @@
+package dev.polyqueue.api.aws.lambda.poll;
+
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.Settled;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A message that a mapping has received, and has not deleted or given back yet. */
+final class HeldMessage {
+
+    private final String id;
+    private final byte[] record;
+    private final EventMemory.Reservation memory;
+    private volatile Receipt receipt;
+    private volatile boolean lost;
+
+    /** @param record its part of the event */
+    HeldMessage(String id, byte[] record, Receipt receipt, EventMemory.Reservation memory) {
+        this.id = id;
+        this.record = record;
+        this.receipt = receipt;
+        this.memory = memory;
+    }
+
+    static List<Receipt> receipts(List<HeldMessage> messages) {
+        return messages.stream().map(HeldMessage::receipt).toList();
+    }
+
+    /** The FIFO message groups; none in a standard queue. */
+    static Set<String> groups(List<HeldMessage> messages) {
+        return messages.stream()
+                .map(HeldMessage::messageGroup)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    String id() {
+        return id;
+    }
+
+    byte[] record() {
+        return record;
+    }
+
+    EventMemory.Reservation memory() {
+        return memory;
+    }
+
+    /** The receipt of the latest renewal, or else of the receive. */
+    Receipt receipt() {
+        return receipt;
+    }
+
+    /** Null in a standard queue. */
+    @Nullable
+    String messageGroup() {
+        return receipt.messageGroup();
+    }
+
+    /** Whether the mapping still hides it. If not, another consumer may have it. */
+    boolean isHidden(long now) {
+        return !lost && receipt.visibleAt() > now;
+    }
+
+    /** A renewal fails if the message is gone, or if the handler has changed its visibility. */
+    void renewed(Settled result) {
+        Receipt renewed = result.receipt();
+        if (renewed == null) {
+            lost = true;
+        } else {
+            receipt = renewed;
+        }
+    }
+}

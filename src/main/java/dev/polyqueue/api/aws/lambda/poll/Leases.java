@@ -1,0 +1,214 @@
+package dev.polyqueue.api.aws.lambda.poll;
+
+import dev.polyqueue.api.aws.sqs.message.SqsReceipts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clock;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the messages of a mapping hidden until they are deleted or given back (contract section 4). Its visibility
+ * changes use {@link ReceiptRule#ONCE}, so they never undo a change that the handler has made. If the server or the
+ * database fails, the messages return when their leases end. Times are epoch milliseconds of the account's clock.
+ */
+final class Leases {
+
+    private static final Logger log = LoggerFactory.getLogger(Leases.class);
+
+    /** The shortest lease, which a shorter visibility timeout would leave too little time to renew. */
+    private static final long LEASE_MILLIS = 20_000;
+
+    private static final long RENEW_BEFORE_MILLIS = 10_000;
+
+    /** Failed messages return no sooner, or a visibility timeout of 0 would cause a busy loop. */
+    private static final long MIN_VISIBILITY_MILLIS = 1_000;
+
+    private static final int MAX_ATTEMPTS = 10;
+    private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
+
+    private final MessageService messages;
+    private final Clock clock;
+    private final Executor afterPause;
+    private final Runnable onWritten;
+    private final Set<HeldMessage> held = new LinkedHashSet<>();
+    private final AtomicInteger writes = new AtomicInteger();
+
+    /** The latest state of the queue, even if it has been deleted since. Set before any message is held. */
+    private volatile @Nullable Queue queue;
+
+    private CompletableFuture<?> renewal = READY;
+    private long jumpsTo;
+
+    /**
+     * @param afterPause repeats a write that has failed
+     * @param onWritten runs when a write has ended; must be short
+     */
+    Leases(MessageService messages, Clock clock, Executor afterPause, Runnable onWritten) {
+        this.messages = messages;
+        this.clock = clock;
+        this.afterPause = afterPause;
+        this.onWritten = onWritten;
+    }
+
+    /** The visibility timeout with which to receive. */
+    static long firstLeaseMillis(Queue queue) {
+        return Math.max(queue.settings().visibilityTimeout().toMillis(), LEASE_MILLIS);
+    }
+
+    void follow(Queue current) {
+        queue = current;
+    }
+
+    Queue queue() {
+        return Objects.requireNonNull(queue);
+    }
+
+    synchronized void add(HeldMessage message) {
+        held.add(message);
+    }
+
+    /**
+     * Forgets the messages that must not be invoked any more, and returns the others.
+     *
+     * @param current null if the queue was deleted
+     */
+    synchronized List<HeldMessage> dropLost(List<HeldMessage> waiting, @Nullable Queue current) {
+        long now = clock.now();
+        forget(waiting.stream().filter(each -> !isValid(each, current, now)).toList());
+        return waiting.stream().filter(held::contains).toList();
+    }
+
+    private static boolean isValid(HeldMessage message, @Nullable Queue current, long now) {
+        Receipt receipt = message.receipt();
+        return current != null
+                && message.isHidden(now)
+                && receipt.consumerGroupId() == current.primary().id() // a purge changes it
+                && receipt.sentAt() > current.expiredUntil(now);
+    }
+
+    /** Makes leases outlast a time to which the clock is about to jump. Returns whether they do already. */
+    synchronized boolean outlast(long time) {
+        jumpsTo = time;
+        renew();
+        return hidden(clock.now()).noneMatch(message -> renewAt(message) <= time);
+    }
+
+    /** Renews the leases that are about to end. Returns when to call again, unless a write ends first. */
+    synchronized long renew() {
+        long now = clock.now();
+        if (jumpsTo <= now) {
+            jumpsTo = 0; // the clock may be set back later
+        }
+        long from = Math.max(now, jumpsTo);
+        List<HeldMessage> due =
+                hidden(now).filter(message -> renewAt(message) <= from).toList();
+        if (renewal.isDone() && !due.isEmpty()) {
+            renewal = write(READY, () -> hide(due, receipt -> from + LEASE_MILLIS)
+                    .thenAccept(results -> {
+                        for (int i = 0; i < due.size(); i++) {
+                            due.get(i).renewed(results.get(i));
+                        }
+                    }));
+        }
+        return hidden(now).mapToLong(Leases::renewAt).filter(time -> time > from).min().orElse(Long.MAX_VALUE);
+    }
+
+    private Stream<HeldMessage> hidden(long now) {
+        return held.stream().filter(message -> message.isHidden(now));
+    }
+
+    private static long renewAt(HeldMessage message) {
+        return message.receipt().visibleAt() - RENEW_BEFORE_MILLIS;
+    }
+
+    void delete(List<HeldMessage> done) {
+        end(done, () -> messages.delete(queue(), HeldMessage.receipts(done), SqsReceipts.rule(queue())));
+    }
+
+    /** Makes messages visible at once. */
+    void release(List<HeldMessage> unused) {
+        end(unused, () -> hide(unused, receipt -> 0));
+    }
+
+    /** Lets messages return when they would have without a lease. */
+    void fail(List<HeldMessage> failed) {
+        end(failed, () -> {
+            List<HeldMessage> toChange = failed.stream()
+                    .filter(message -> message.receipt().visibleAt() != returnsAt(message.receipt()))
+                    .toList();
+            return hide(toChange, this::returnsAt);
+        });
+    }
+
+    /** When a failed message becomes visible; may have passed. */
+    long returnsAt(Receipt receipt) {
+        long timeout = queue().settings().visibilityTimeout().toMillis();
+        return receipt.receivedAt() + Math.max(timeout, MIN_VISIBILITY_MILLIS);
+    }
+
+    boolean isWriting() {
+        return writes.get() > 0;
+    }
+
+    /** Waits for a running renewal, which changes the receipts. */
+    private synchronized void end(List<HeldMessage> ended, Supplier<CompletableFuture<?>> call) {
+        if (!ended.isEmpty()) {
+            forget(ended);
+            var unused = write(renewal, call);
+        }
+    }
+
+    private void forget(List<HeldMessage> gone) {
+        for (HeldMessage message : gone) {
+            if (held.remove(message)) {
+                message.memory().release();
+            }
+        }
+    }
+
+    private CompletableFuture<List<Settled>> hide(List<HeldMessage> chosen, ToLongFunction<Receipt> until) {
+        long now = clock.now();
+        List<VisibilityChange> changes = HeldMessage.receipts(chosen).stream()
+                .map(receipt -> new VisibilityChange(receipt, Math.max(0, until.applyAsLong(receipt) - now)))
+                .toList();
+        return messages.changeVisibility(queue(), changes, ReceiptRule.ONCE);
+    }
+
+    /** The result never fails. */
+    private CompletableFuture<?> write(CompletableFuture<?> after, Supplier<CompletableFuture<?>> call) {
+        writes.incrementAndGet();
+        CompletableFuture<?> written = after.thenCompose(ready -> attempt(call, MAX_ATTEMPTS))
+                .exceptionally(failure -> {
+                    log.warn("Messages of queue {} may reach a function twice: {}", queue().key().name(), failure.toString());
+                    return null;
+                });
+        var unused = written.thenRun(() -> {
+            writes.decrementAndGet();
+            onWritten.run();
+        });
+        return written;
+    }
+
+    private CompletableFuture<Void> attempt(Supplier<CompletableFuture<?>> call, int attemptsLeft) {
+        return CompletableFuture.allOf(call.get())
+                .exceptionallyCompose(failure -> attemptsLeft > 1
+                        ? READY.thenComposeAsync(paused -> attempt(call, attemptsLeft - 1), afterPause)
+                        : CompletableFuture.failedFuture(failure));
+    }
+}
