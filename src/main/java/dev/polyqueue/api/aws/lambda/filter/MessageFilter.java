@@ -24,9 +24,16 @@ public final class MessageFilter {
     }
 
     private final List<Filter> filters;
+    private final List<String> otherKeys;
 
     private MessageFilter(List<Filter> filters) {
         this.filters = filters;
+        this.otherKeys = filters.stream()
+                .flatMap(filter -> filter.pattern().members().stream())
+                .filter(name -> !name.equals(BODY))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /**
@@ -53,12 +60,7 @@ public final class MessageFilter {
 
     /** The members of a record other than {@code body} that the patterns look at, in alphabetical order. */
     public List<String> otherKeys() {
-        return filters.stream()
-                .flatMap(filter -> filter.pattern().members().stream())
-                .filter(name -> !name.equals(BODY))
-                .distinct()
-                .sorted()
-                .toList();
+        return otherKeys;
     }
 
     /**

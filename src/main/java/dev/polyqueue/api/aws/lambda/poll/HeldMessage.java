@@ -2,11 +2,7 @@ package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.Settled;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A message that a mapping has received, and has not deleted or given back yet. */
@@ -28,14 +24,6 @@ final class HeldMessage {
 
     static List<Receipt> receipts(List<HeldMessage> messages) {
         return messages.stream().map(HeldMessage::receipt).toList();
-    }
-
-    /** The FIFO message groups; none in a standard queue. */
-    static Set<String> groups(List<HeldMessage> messages) {
-        return messages.stream()
-                .map(HeldMessage::messageGroup)
-                .filter(Objects::nonNull)
-                .collect(Collectors.toCollection(HashSet::new));
     }
 
     String id() {

@@ -162,6 +162,10 @@ final class Leases {
         return receipt.receivedAt() + Math.max(timeout, MIN_VISIBILITY_MILLIS);
     }
 
+    synchronized boolean isEmpty() {
+        return held.isEmpty();
+    }
+
     boolean isWriting() {
         return writes.get() > 0;
     }

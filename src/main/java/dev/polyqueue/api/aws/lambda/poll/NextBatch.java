@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.lambda.poll;
 import dev.polyqueue.engine.function.MappingDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -64,15 +65,12 @@ final class NextBatch {
         return batch;
     }
 
-    List<HeldMessage> takeAll() {
-        List<HeldMessage> all = messages;
-        messages = new ArrayList<>();
-        return all;
-    }
-
-    /** Whether a message is of one of these FIFO message groups. */
-    boolean hasAnyOf(Set<String> groups) {
-        return !groups.isEmpty() && messages.stream().anyMatch(message -> groups.contains(message.messageGroup()));
+    /** Whether a message is of the same FIFO message group as one of the others. */
+    boolean sharesGroupWith(List<HeldMessage> others) {
+        return messages.stream()
+                .map(HeldMessage::messageGroup)
+                .filter(Objects::nonNull)
+                .anyMatch(group -> others.stream().anyMatch(other -> group.equals(other.messageGroup())));
     }
 
     /** Removes the messages of these FIFO message groups. */

@@ -1,0 +1,107 @@
+package dev.polyqueue.api.aws.lambda.poll;
+
+import dev.polyqueue.api.aws.lambda.Endpoint;
+import dev.polyqueue.api.aws.lambda.invoke.Invoker;
+import dev.polyqueue.api.aws.lambda.invoke.Outcome;
+import dev.polyqueue.api.aws.lambda.invoke.Place;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of one event. A batch asks for a place at the function's URL, and is invoked when it has one. It starts
+ * over if it does not reach the function. Not thread-safe.
+ */
+final class Batch {
+
+    /** @param response names all messages unless the outcome is a success */
+    record Result(Outcome.Kind outcome, BatchResponse response) {
+
+        boolean hasReachedFunction() {
+            return outcome == Outcome.Kind.SUCCESS || outcome == Outcome.Kind.FUNCTION_ERROR;
+        }
+    }
+
+    private final Invoker invoker;
+    private final Runnable onChange;
+    private List<HeldMessage> messages;
+    private @Nullable CompletableFuture<Place> place;
+    private @Nullable CompletableFuture<Result> invocation;
+    private boolean repeated;
+
+    /** @param onChange runs when a place is granted, and when an invocation ends */
+    Batch(List<HeldMessage> messages, Invoker invoker, Runnable onChange) {
+        this.messages = messages;
+        this.invoker = invoker;
+        this.onChange = onChange;
+    }
+
+    List<HeldMessage> messages() {
+        return messages;
+    }
+
+    void retain(UnaryOperator<List<HeldMessage>> choose) {
+        messages = choose.apply(messages);
+    }
+
+    boolean isInvoked() {
+        return invocation != null;
+    }
+
+    /** Whether it is being invoked, and nothing suggests that the function is down. */
+    boolean isAtFunction() {
+        return isInvoked() && !repeated;
+    }
+
+    /** Whether it has neither asked for a place nor been invoked. */
+    boolean isIdle() {
+        return place == null && invocation == null;
+    }
+
+    void askForPlace(String account, Endpoint endpoint) {
+        place = invoker.awaitPlace(account, endpoint);
+        var unused = place.thenRun(onChange);
+    }
+
+    void giveUpPlace() {
+        if (place != null && !place.cancel(false)) {
+            place.join().close();
+        }
+        place = null;
+    }
+
+    void invokeIfPlaced() {
+        if (place == null || !place.isDone()) {
+            return;
+        }
+        List<byte[]> records = messages.stream().map(HeldMessage::record).toList();
+        Set<String> ids = messages.stream().map(HeldMessage::id).collect(Collectors.toSet());
+        // The answer is read on the invoker's thread, so that it is freed before the next large one is admitted.
+        invocation = place.join().invoke(() -> SqsEvent.of(records)).thenApply(outcome -> read(outcome, ids));
+        place = null;
+        var unused = invocation.whenComplete((result, failure) -> onChange.run());
+    }
+
+    private static Result read(Outcome outcome, Set<String> ids) {
+        return new Result(
+                outcome.kind(),
+                outcome.kind() == Outcome.Kind.SUCCESS
+                        ? BatchResponse.read(outcome.body(), ids)
+                        : new BatchResponse(ids, outcome.reason(), false));
+    }
+
+    /** The result, if the invocation has ended. The batch can then be invoked again. */
+    Optional<Result> takeResult() {
+        CompletableFuture<Result> ended = invocation;
+        if (ended == null || !ended.isDone()) {
+            return Optional.empty();
+        }
+        invocation = null;
+        repeated = true;
+        return Optional.of(ended.join());
+    }
+}

@@ -1,0 +1,315 @@
+package dev.polyqueue.api.aws.lambda.poll;
+
+import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
+import dev.polyqueue.api.aws.lambda.invoke.Invoker;
+import dev.polyqueue.api.aws.sqs.message.SqsReceipts;
+import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.function.MappingDefinition;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.time.Alarms;
+import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.engine.StoreUnavailableException;
+import java.util.concurrent.CompletionException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one mapping on this server (contract section 4). Whatever it waits for, such as messages, a place, an outcome or
+ * a time, only {@linkplain #wake wakes} it. All decisions are then made in {@link #step}, one step at a time.
+ */
+final class Poller {
+
+    private static final Logger log = LoggerFactory.getLogger(Poller.class);
+
+    /** The real time before another attempt to reach the function or the database. */
+    private static final long PAUSE_MILLIS = 1_000;
+
+    private static final long NOT_PAUSED = 0;
+
+    /**
+     * What all pollers share.
+     *
+     * @param executor runs the steps, which may read the queue from the database
+     */
+    record Services(
+            QueueService queues,
+            MessageService messages,
+            SqsReceipts receipts,
+            Invoker invoker,
+            EventMemory memory,
+            Clocks clocks,
+            Alarms alarms,
+            List<MappingObserver> observers,
+            AccountWarnings warnings,
+            Executor executor) {}
+
+    private final Services services;
+    private final Clock clock;
+    private final Alarms.Alarm alarm;
+    private final Alarms.Alarm realAlarm;
+    private final Reporter reporter;
+    private final Intake intake;
+    private final Leases leases;
+    private final Settler settler;
+    private final NextBatch next = new NextBatch();
+    private final List<Batch> batches = new ArrayList<>();
+    private final AtomicBoolean woken = new AtomicBoolean();
+
+    /** The mapping as it is stored. The next step adopts it. */
+    private volatile Trigger latest;
+
+    private volatile boolean stopped;
+
+    /** Whether another batch may begin. The engine reads it before each claim. */
+    private volatile boolean accepting;
+
+    private Trigger trigger;
+    private MessageFilter filter;
+
+    /** Epoch milliseconds of real time. */
+    private long pausedUntil = NOT_PAUSED;
+
+    /** The number of receives begun and invocations ended. */
+    private long progress;
+
+    Poller(Trigger trigger, Services services) {
+        this.services = services;
+        this.latest = trigger;
+        this.trigger = trigger;
+        this.filter = MessageFilter.compile(trigger.definition().filters());
+        this.clock = services.clocks().of(trigger.account());
+        this.alarm = services.alarms().create(clock, this::wake);
+        this.realAlarm = services.alarms().create(services.clocks().service(), this::wake);
+        this.reporter = new Reporter(() -> latest.mapping(), services.observers(), services.warnings(), clock);
+        this.intake = new Intake(services.messages(), services.receipts(), services.memory(), this::wake);
+        Executor afterPause = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, services.executor());
+        this.leases = new Leases(services.messages(), clock, afterPause, this::wake);
+        this.settler = new Settler(leases, next, reporter);
+    }
+
+    Trigger trigger() {
+        return latest;
+    }
+
+    Reporter reporter() {
+        return reporter;
+    }
+
+    /** Starts the poller, or tells it that its mapping or its queue may have changed. */
+    void update(Trigger current) {
+        latest = current;
+        wake();
+    }
+
+    /** Receives no more, and releases the messages that wait. Running invocations are still settled. */
+    void stop() {
+        stopped = true;
+        wake();
+    }
+
+    private void wake() {
+        if (!woken.getAndSet(true)) {
+            services.executor().execute(() -> {
+                woken.set(false);
+                step();
+            });
+        }
+    }
+
+    private synchronized void step() {
+        if (realNow() >= pausedUntil) {
+            pausedUntil = NOT_PAUSED;
+        }
+        try {
+            adoptChanges();
+            Queue queue = services.queues().find(trigger.mapping().queue()).orElse(null);
+            if (queue != null) {
+                leases.follow(queue);
+            }
+            List.copyOf(batches).forEach(this::takeResult);
+            takeMessages();
+            dropOrReleaseWaiting(queue);
+            invoke();
+            receive(queue);
+            alarm.setNoLaterThan(Math.min(leases.renew(), accepting ? next.windowEnd(definition()) : Long.MAX_VALUE));
+        } catch (StoreUnavailableException unavailable) {
+            pause();
+        } catch (RuntimeException bug) {
+            log.error("{} has failed", Reporter.describe(trigger.mapping()), bug);
+            pause();
+        }
+        if (isPaused()) {
+            realAlarm.setNoLaterThan(pausedUntil);
+        }
+    }
+
+    private void adoptChanges() {
+        Trigger current = latest;
+        if (!current.definition().filters().equals(definition().filters())) {
+            filter = MessageFilter.compile(current.definition().filters());
+        }
+        if (!current.endpoint().equals(trigger.endpoint())) {
+            batches.forEach(Batch::giveUpPlace);
+        }
+        trigger = current;
+        if (!filter.otherKeys().isEmpty()) {
+            reporter.mistake("has a filter on " + String.join(", ", filter.otherKeys())
+                    + ". AWS's guide allows only the key body");
+        }
+    }
+
+    private void takeResult(Batch batch) {
+        batch.takeResult().ifPresent(result -> {
+            progress++;
+            reporter.invoked(result, batch.messages().size());
+            if (result.hasReachedFunction()) {
+                batches.remove(batch);
+                settler.settle(batch.messages(), result, definition());
+            } else {
+                pause();
+            }
+        });
+    }
+
+    private void takeMessages() {
+        try {
+            intake.take(filter).ifPresent(this::hold);
+        } catch (CompletionException failure) {
+            if (!(EngineException.causeOf(failure) instanceof QueueNotFoundException)) {
+                pause(); // the database is unavailable, or the server is overloaded
+            }
+        }
+    }
+
+    private void hold(Intake.Received received) {
+        Stream.of(received.accepted(), received.refused(), received.undecided())
+                .flatMap(List::stream)
+                .forEach(leases::add);
+        next.add(received.accepted());
+        settler.settle(received);
+    }
+
+    private void dropOrReleaseWaiting(@Nullable Queue queue) {
+        next.retain(waiting -> stillWanted(waiting, queue));
+        for (Batch batch : List.copyOf(batches)) {
+            if (!batch.isInvoked()) {
+                batch.retain(waiting -> stillWanted(waiting, queue));
+                if (batch.messages().isEmpty()) {
+                    batch.giveUpPlace();
+                    batches.remove(batch);
+                }
+            }
+        }
+    }
+
+    private List<HeldMessage> stillWanted(List<HeldMessage> waiting, @Nullable Queue queue) {
+        if (stopped) {
+            leases.release(waiting);
+            return List.of();
+        }
+        return leases.dropLost(waiting, queue);
+    }
+
+    private void invoke() {
+        batches.forEach(this::invoke);
+        while (mayBeginBatch() && isNextBatchDue()) {
+            Batch batch = new Batch(next.take(definition()), services.invoker(), this::wake);
+            batches.add(batch);
+            invoke(batch);
+        }
+    }
+
+    private void invoke(Batch batch) {
+        if (batch.isIdle() && !isPaused()) {
+            batch.askForPlace(trigger.account(), trigger.endpoint());
+        }
+        batch.invokeIfPlaced();
+    }
+
+    /** The rest of a FIFO message group that did not fit into an event waits for that event's outcome. */
+    private boolean mayBeginBatch() {
+        Integer max = definition().maximumConcurrency();
+        return (max == null || batches.size() < max)
+                && batches.stream().allMatch(batch -> batch.isAtFunction() && !next.sharesGroupWith(batch.messages()));
+    }
+
+    /** A batch that has no memory to grow does not wait for the end of its window. */
+    private boolean isNextBatchDue() {
+        return next.isComplete(definition(), clock.now()) || (next.size() > 0 && !hasMemory());
+    }
+
+    private void receive(@Nullable Queue queue) {
+        accepting = mayBeginBatch();
+        if (queue == null || !accepting || stopped || isPaused() || intake.isReceiving()) {
+            return;
+        }
+        if (hasMemory()) {
+            Trigger asked = trigger;
+            intake.receive(asked, queue, definition().batchSize() - next.size(), () -> isWanted(asked));
+            progress++;
+        } else {
+            realAlarm.setNoLaterThan(realNow() + PAUSE_MILLIS);
+        }
+    }
+
+    private boolean isWanted(Trigger asked) {
+        return accepting && !stopped && latest.equals(asked);
+    }
+
+    private void pause() {
+        if (!isPaused()) {
+            pausedUntil = realNow() + PAUSE_MILLIS;
+        }
+    }
+
+    private boolean isPaused() {
+        return pausedUntil != NOT_PAUSED;
+    }
+
+    private long realNow() {
+        return services.clocks().service().now();
+    }
+
+    private boolean hasMemory() {
+        return services.memory().hasRoom(trigger.endpoint().url());
+    }
+
+    private MappingDefinition definition() {
+        return trigger.definition();
+    }
+
+    /**
+     * Does what is due. Then returns a number that stays the same while the poller waits for nothing but messages or
+     * time; empty if it waits for a place, an outcome or a write. May block.
+     */
+    synchronized OptionalLong idleMark() {
+        step();
+        boolean idle = batches.stream().allMatch(Batch::isIdle) && !leases.isWriting() && !intake.hasEnded();
+        return idle ? OptionalLong.of(progress) : OptionalLong.empty();
+    }
+
+    /** @see Leases#outlast */
+    synchronized boolean leasesOutlast(long time) {
+        step();
+        return leases.outlast(time);
+    }
+
+    /** Whether it has stopped, and holds no message any more. */
+    boolean isFinished() {
+        return stopped && leases.isEmpty() && !leases.isWriting();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.polyqueue.api.aws.lambda.poll;
+
+import dev.polyqueue.api.aws.lambda.invoke.Outcome;
+import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.platform.AccountWarnings;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the observers, the log and the account's warnings what happens in one mapping. */
+final class Reporter {
+
+    private static final Logger log = LoggerFactory.getLogger(Reporter.class);
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Supplier<EventSourceMapping> mapping;
+    private final List<MappingObserver> observers;
+    private final AccountWarnings warnings;
+    private final Clock clock;
+    private final Set<String> mistakes = new HashSet<>();
+    private long nextLogAt = System.nanoTime();
+    private volatile @Nullable MappingFailure latestFailure;
+    private volatile boolean muted;
+
+    Reporter(Supplier<EventSourceMapping> mapping, List<MappingObserver> observers, AccountWarnings warnings, Clock clock) {
+        this.mapping = mapping;
+        this.observers = observers;
+        this.warnings = warnings;
+        this.clock = clock;
+    }
+
+    static String describe(EventSourceMapping mapping) {
+        return "The mapping of queue %s to function %s"
+                .formatted(mapping.queue().name(), mapping.definition().functionName());
+    }
+
+    void invoked(Batch.Result result, int messages) {
+        Outcome.Kind outcome = result.outcome();
+        String reason = outcome == Outcome.Kind.SUCCESS ? "" : result.response().reason();
+        tell(observer -> observer.invoked(mapping.get(), outcome, reason, messages));
+        if (!result.hasReachedFunction()) {
+            warnTest(remember("keeps its messages and tries again each second", reason));
+        }
+    }
+
+    void failed(Queue queue, List<Receipt> receipts, String reason, long visibleAt) {
+        tell(observer -> observer.failed(mapping.get(), queue, receipts, reason, visibleAt));
+        remember("leaves a failed message in the queue", reason);
+    }
+
+    void filtered(Queue queue, List<Receipt> receipts) {
+        tell(observer -> observer.filtered(mapping.get(), queue, receipts));
+    }
+
+    /** Warns once. The text continues a sentence whose subject is the mapping. */
+    void mistake(String text) {
+        if (mistakes.add(text)) {
+            String warning = describe(mapping.get()) + " " + text;
+            log.warn(warning);
+            warnTest(warning);
+        }
+    }
+
+    Optional<MappingFailure> latestFailure() {
+        return Optional.ofNullable(latestFailure);
+    }
+
+    /** Keeps late outcomes from the test that uses the account next. */
+    void mute() {
+        muted = true;
+    }
+
+    private String remember(String consequence, String reason) {
+        latestFailure = new MappingFailure(reason, clock.now());
+        String text = describe(mapping.get()) + " " + consequence + ": " + reason;
+        if (System.nanoTime() - nextLogAt >= 0) {
+            nextLogAt = System.nanoTime() + LOG_INTERVAL_NANOS;
+            log.warn(text);
+        }
+        return text;
+    }
+
+    private void warnTest(String text) {
+        if (!muted) {
+            warnings.add(mapping.get().queue().account(), text);
+        }
+    }
+
+    private void tell(Consumer<MappingObserver> event) {
+        if (!muted) {
+            observers.forEach(event);
+        }
+    }
+}
