@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.api.aws.lambda.invoke.Place;
+import dev.polyqueue.api.aws.lambda.invoke.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +64,13 @@ final class Batch {
     }
 
     void askForPlace(String account, Endpoint endpoint) {
-        place = invoker.awaitPlace(account, endpoint);
+        place = invoker.awaitPlace(
+                account,
+                new Target(
+                        endpoint.url().toString(),
+                        endpoint.concurrency(),
+                        endpoint.timeout(),
+                        endpoint.allowEmptyAnswer()));
         var unused = place.thenRun(onChange);
     }
 

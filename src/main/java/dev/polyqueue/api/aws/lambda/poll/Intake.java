@@ -81,7 +81,8 @@ final class Intake {
     void receive(Trigger trigger, Queue queue, int limit, BooleanSupplier isWanted) {
         URI url = trigger.endpoint().url();
         Caller caller = new MappingCaller(
-                "function " + trigger.definition().functionName(), () -> isWanted.getAsBoolean() && memory.hasRoom(url));
+                "function " + trigger.definition().functionName(),
+                () -> isWanted.getAsBoolean() && memory.hasRoom(url));
         Receive request = new Receive(
                 queue,
                 queue.primary(),

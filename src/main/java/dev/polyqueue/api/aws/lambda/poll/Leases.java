@@ -119,14 +119,19 @@ final class Leases {
         List<HeldMessage> due =
                 hidden(now).filter(message -> renewAt(message) <= from).toList();
         if (renewal.isDone() && !due.isEmpty()) {
-            renewal = write(READY, () -> hide(due, receipt -> from + LEASE_MILLIS)
-                    .thenAccept(results -> {
+            renewal = write(
+                    READY,
+                    () -> hide(due, receipt -> from + LEASE_MILLIS).thenAccept(results -> {
                         for (int i = 0; i < due.size(); i++) {
                             due.get(i).renewed(results.get(i));
                         }
                     }));
         }
-        return hidden(now).mapToLong(Leases::renewAt).filter(time -> time > from).min().orElse(Long.MAX_VALUE);
+        return hidden(now)
+                .mapToLong(Leases::renewAt)
+                .filter(time -> time > from)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     private Stream<HeldMessage> hidden(long now) {
@@ -199,7 +204,10 @@ final class Leases {
         writes.incrementAndGet();
         CompletableFuture<?> written = after.thenCompose(ready -> attempt(call, MAX_ATTEMPTS))
                 .exceptionally(failure -> {
-                    log.warn("Messages of queue {} may reach a function twice: {}", queue().key().name(), failure.toString());
+                    log.warn(
+                            "Messages of queue {} may reach a function twice: {}",
+                            queue().key().name(),
+                            failure.toString());
                     return null;
                 });
         var unused = written.thenRun(() -> {

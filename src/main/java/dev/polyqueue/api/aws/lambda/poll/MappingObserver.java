@@ -27,7 +27,8 @@ public interface MappingObserver {
      * @param visibleAt when the last of them returns, unless the handler has changed its visibility; epoch milliseconds
      *     of the account's clock, which may have passed
      */
-    default void failed(EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason, long visibleAt) {}
+    default void failed(
+            EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason, long visibleAt) {}
 
     /** Messages match no filter. Their deletion follows. */
     default void filtered(EventSourceMapping mapping, Queue queue, List<Receipt> receipts) {}

@@ -38,7 +38,9 @@ final class NextBatch {
 
     /** {@link Long#MAX_VALUE} if no window has begun. */
     long windowEnd(MappingDefinition mapping) {
-        return messages.isEmpty() ? Long.MAX_VALUE : windowStart() + mapping.window().toMillis();
+        return messages.isEmpty()
+                ? Long.MAX_VALUE
+                : windowStart() + mapping.window().toMillis();
     }
 
     private long windowStart() {

@@ -5,6 +5,7 @@ import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.sqs.message.SqsReceipts;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
@@ -13,12 +14,11 @@ import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.AccountWarnings;
-import dev.polyqueue.engine.StoreUnavailableException;
-import java.util.concurrent.CompletionException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -96,7 +96,8 @@ final class Poller {
         this.realAlarm = services.alarms().create(services.clocks().service(), this::wake);
         this.reporter = new Reporter(() -> latest.mapping(), services.observers(), services.warnings(), clock);
         this.intake = new Intake(services.messages(), services.receipts(), services.memory(), this::wake);
-        Executor afterPause = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, services.executor());
+        Executor afterPause =
+                CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, services.executor());
         this.leases = new Leases(services.messages(), clock, afterPause, this::wake);
         this.settler = new Settler(leases, next, reporter);
     }

@@ -98,7 +98,16 @@ public final class Pollers implements AutoCloseable {
                 new ThreadPoolExecutor.DiscardPolicy());
         executor.allowCoreThreadTimeOut(true);
         this.services = new Poller.Services(
-                queues, messages, receipts, invoker, new EventMemory(budget), clocks, alarms, observers, warnings, executor);
+                queues,
+                messages,
+                receipts,
+                invoker,
+                new EventMemory(budget),
+                clocks,
+                alarms,
+                observers,
+                warnings,
+                executor);
         registry.onChange(this::update);
     }
 

@@ -32,7 +32,11 @@ final class Reporter {
     private volatile @Nullable MappingFailure latestFailure;
     private volatile boolean muted;
 
-    Reporter(Supplier<EventSourceMapping> mapping, List<MappingObserver> observers, AccountWarnings warnings, Clock clock) {
+    Reporter(
+            Supplier<EventSourceMapping> mapping,
+            List<MappingObserver> observers,
+            AccountWarnings warnings,
+            Clock clock) {
         this.mapping = mapping;
         this.observers = observers;
         this.warnings = warnings;

@@ -1,0 +1,161 @@
+package dev.polyqueue.api.aws.lambda.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.lambda.model.FunctionResponseType;
+
+/** Partial batch responses. In the answers, {@code FIRST} stands for the ID of the first message. */
+@Contract({"4", "8.3"})
+class BatchItemFailuresIT {
+
+    private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(30);
+
+    @Test
+    void onlyTheReportedMessageReturnsAndItEndsInTheDeadLetterQueue() {
+        Sns aws = Sns.newAccount();
+        String deadLetters = aws.queue();
+        String redrive = "{\"deadLetterTargetArn\":\"" + deadLetters + "\",\"maxReceiveCount\":2}";
+        try (MappedQueue queue = new MappedQueue(aws, new FunctionEndpoint(), Map.of("RedrivePolicy", redrive))) {
+            List<String> ids = queue.send("1", "2", "3", "4", "5");
+            queue.function.answering(Answer.batchItemFailures(List.of(ids.get(2))));
+            mapWithOption(queue);
+
+            queue.advance(VISIBILITY_TIMEOUT.minusMillis(1));
+            assertThat(queue.batches()).containsExactly(List.of("1", "2", "3", "4", "5"));
+
+            queue.advance(Duration.ofMillis(1));
+            assertThat(queue.batches()).hasSize(2).last().isEqualTo(List.of("3"));
+            assertThat(queue.function
+                            .invocations()
+                            .get(1)
+                            .records()
+                            .get(0)
+                            .at("/attributes/ApproximateReceiveCount")
+                            .asString())
+                    .isEqualTo("2");
+
+            queue.advance(VISIBILITY_TIMEOUT);
+            assertThat(aws.bodies(deadLetters)).containsExactly("3");
+            assertThat(queue.batches()).hasSize(2);
+            assertThat(queue.warnings()).isEmpty();
+            queue.awaitEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"batchItemFailures\":[]}", "{\"batchItemFailures\":null}", "", "null"})
+    void anEmptyOrNullListOrAnswerDeletesAll(String answer) {
+        assertThat(messagesLeftBy(answer)).isZero();
+    }
+
+    @ParameterizedTest
+    @Contract(
+            value = {"4", "8.3"},
+            evidence = Evidence.ASSUMED)
+    @ValueSource(strings = {"{}", "{\"statusCode\":500,\"body\":{\"batchItemFailures\":[1]}}"})
+    void anObjectWithoutTheMemberDeletesAll(String answer) {
+        assertThat(messagesLeftBy(answer)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "done",
+                "{\"batchItemFailures\":[",
+                "{} {}",
+                "{\"batchItemFailures\":[{\"itemIdentifier\":\"\"}]}",
+                "{\"batchItemFailures\":[{\"itemIdentifier\":null}]}",
+                "{\"batchItemFailures\":[{\"messageId\":\"FIRST\"}]}",
+                "{\"batchItemFailures\":[{\"itemIdentifier\":\"FIRST\"},{\"itemIdentifier\":\"unknown\"}]}"
+            })
+    void invalidJsonOrABadIdentifierFailsAll(String answer) {
+        assertThat(messagesLeftBy(answer)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @Contract(
+            value = {"4", "8.3"},
+            evidence = Evidence.ASSUMED)
+    @ValueSource(
+            strings = {
+                "\"ok\"",
+                "[]",
+                "0",
+                "{\"batchItemFailures\":{}}",
+                "{\"batchItemFailures\":[\"FIRST\"]}",
+                "{\"batchItemFailures\":[{\"itemIdentifier\":{\"itemIdentifier\":\"FIRST\"}}]}"
+            })
+    void jsonOfAnotherShapeFailsAll(String answer) {
+        assertThat(messagesLeftBy(answer)).isEqualTo(2);
+    }
+
+    @Test
+    @Contract(
+            value = {"4", "8.3"},
+            evidence = Evidence.ASSUMED)
+    void otherMembersAndRepeatedIdentifiersAreIgnored() {
+        assertThat(messagesLeftBy("""
+                {"log": [{}], "batchItemFailures": [{"why": {}, "itemIdentifier": "FIRST"}, {"itemIdentifier": "FIRST"}]}
+                """)).isEqualTo(1);
+    }
+
+    @Test
+    @Contract(
+            value = {"4", "8.3"},
+            evidence = Evidence.ASSUMED)
+    void withoutTheOptionAllAreDeletedAndTheTestIsWarned() {
+        try (MappedQueue queue = MappedQueue.standard()) {
+            queue.function.answering(Answer.ok("not JSON"));
+            queue.map();
+            queue.send("harmless");
+            queue.awaitEmpty();
+            assertThat(queue.warnings()).isEmpty();
+
+            queue.function.handling(invocation -> Answer.batchItemFailures(invocation.messageIds()));
+            queue.send("failed");
+            queue.awaitEmpty();
+
+            assertThat(queue.warnings()).singleElement().asString().contains("lack ReportBatchItemFailures");
+        }
+    }
+
+    @Test
+    void inAFifoQueueTheHandlerMustNameAllThatFollowAFailure() {
+        try (MappedQueue queue = MappedQueue.fifo()) {
+            queue.function.answering(Answer.batchItemFailures(List.of(queue.sendToGroup("a", "failed"))));
+            queue.sendToGroup("a", "overtakes");
+
+            mapWithOption(queue);
+
+            assertThat(queue.inFlight()).isEqualTo(1);
+            assertThat(queue.warnings()).singleElement().asString().contains("must name all that follow");
+        }
+    }
+
+    private static int messagesLeftBy(String answer) {
+        try (MappedQueue queue = MappedQueue.standard()) {
+            queue.function.answering(Answer.ok(
+                    answer.replace("FIRST", queue.send("first", "second").get(0))));
+            mapWithOption(queue);
+            assertThat(queue.batches()).containsExactly(List.of("first", "second"));
+            assertThat(queue.visible()).isZero();
+            return queue.inFlight();
+        }
+    }
+
+    private static void mapWithOption(MappedQueue queue) {
+        queue.map(members -> members.functionResponseTypes(FunctionResponseType.REPORT_BATCH_ITEM_FAILURES));
+        queue.awaitIdle();
+    }
+}
