@@ -124,4 +124,5 @@ jobs:
       - run: >-
           bench/run.sh --warm-up 1 --max-warm-up 1 --repetitions 2 --seconds 1 --rest 0
           --cases send,cycle,tens,fifo,wake,queues,fifo-queues,sns-raw,sns-envelope,sns-filters,oci,oci-groups,mns,in-flight
+          --cases lambda,lambda-loop,lambda-wake,lambda-loop-wake
       - run: grep -q '<rect class="own"' target/bench/results.svg

@@ -77,6 +77,20 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
                     "1,000 FIFO queues",
                     Kind.SQS,
                     on -> new Cycle(Queues.create(on, new SqsApi(true), 1000), 1, 100, Backlog.none())),
+            rate("lambda", "Lambda: a trigger", Kind.POLYQUEUE, on -> Invocations.rate(on, TriggerPoller::new)),
+            rate("lambda-loop", "Lambda: a client's loop", Kind.POLYQUEUE, on -> Invocations.rate(on, LoopPoller::new)),
+            new Case(
+                    "lambda-wake",
+                    "Lambda: from a send to its invocation by a trigger",
+                    Unit.MILLISECONDS,
+                    Kind.POLYQUEUE,
+                    on -> Invocations.latency(on, TriggerPoller::new)),
+            new Case(
+                    "lambda-loop-wake",
+                    "Lambda: from a send to its invocation by a client's loop",
+                    Unit.MILLISECONDS,
+                    Kind.POLYQUEUE,
+                    on -> Invocations.latency(on, LoopPoller::new)),
             backlog("delayed", "A million delayed", SQS, () -> Backlog.delayed(MILLION)),
             backlog("in-flight", "100,000 in flight", SQS, () -> Backlog.inFlight(100_000)));
 

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 final class Client implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Pattern CONTENT_LENGTH = Pattern.compile("\nContent-Length: (\\d+)", Pattern.CASE_INSENSITIVE);
+    static final Pattern CONTENT_LENGTH = Pattern.compile("\nContent-Length: (\\d+)", Pattern.CASE_INSENSITIVE);
 
     private final List<URI> servers;
     private final Selector selector;
@@ -43,6 +44,16 @@ final class Client implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Opens a connection to something else than the contender. */
+    Connection connect(URI server) throws IOException {
+        return new Connection(server);
+    }
+
+    /** Runs the action whenever the channel is ready for the operation, until the client closes it. */
+    void serve(SelectableChannel channel, int operation, Runnable action) throws IOException {
+        channel.configureBlocking(false).register(selector, operation, action);
     }
 
     /** Sends a request to the first server, and waits for its success. */
@@ -83,7 +94,7 @@ final class Client implements AutoCloseable {
 
     private int select(long millis) {
         try {
-            return selector.select(key -> ((Connection) key.attachment()).read(), millis);
+            return selector.select(key -> ((Runnable) key.attachment()).run(), millis);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -105,7 +116,7 @@ final class Client implements AutoCloseable {
         private void open() throws IOException {
             channel = SocketChannel.open(new InetSocketAddress(server.getHost(), server.getPort()));
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
+            serve(channel, SelectionKey.OP_READ, this::read);
         }
 
         void send(Request request, Consumer<Response> handler) {

@@ -59,6 +59,13 @@ record SqsApi(boolean fifo) implements Api {
                 "\"MaxNumberOfMessages\":" + maxMessages + ",\"WaitTimeSeconds\":" + waitSeconds);
     }
 
+    /** A receive that asks for all that belongs into an event of Lambda. */
+    Request receiveWithAttributes(Queue queue, int maxMessages, int waitSeconds) {
+        return request("ReceiveMessage", queue, """
+                "MaxNumberOfMessages":%d,"WaitTimeSeconds":%d,\
+                "MessageSystemAttributeNames":["All"],"MessageAttributeNames":["All"]""".formatted(maxMessages, waitSeconds));
+    }
+
     @Override
     public List<Received> received(Response response) {
         return response.json()
