@@ -126,6 +126,12 @@ check "the command in docs/guides/moving-from-elasticmq.md, with its queues" fro
 check "a compose file for LocalStack: init scripts, awslocal, an init container, a clean stop, a restart" like_localstack
 check "one for LocalStack 1, on the default image, which names the other for awslocal" like_localstack_1
 check "one for ElasticMQ: -Dconfig.file, health checks, the console on 9325" like_elasticmq
+lambda_image=$(awk '/image: amazon/ { print $2; exit }' examples/lambda-compose/compose.yml)
+if { docker image inspect "$lambda_image" || timeout 300 docker pull -q "$lambda_image"; } >"$log" 2>&1; then
+  check "the commands in docs/guides/lambda.md: a queue triggers a function in AWS's base image" lambda_commands
+else
+  say "skipped  examples/lambda-compose: its image cannot be pulled, and has no stand-in"
+fi
 check "the tests are compiled" mvn -q -B test-compile
 # Testcontainers would otherwise pull its helper images, and look for a gateway if it takes this machine for a container
 if [[ -n $own_engine ]]; then

@@ -24,13 +24,14 @@ while (($#)); do
     --repeat) [[ ${2-} =~ ^[1-9][0-9]*$ ]] || fail '--repeat needs a number.'; repeat=$2; shift ;;
     --bugs) bugs=true ;;
     --own-server) own_server=true ;;
+    lambda-compose) fail 'scripts/containers.sh runs that example.' ;;
     terraform) fail 'scripts/terraform.sh runs that example.' ;;
     *) [[ -d examples/$1 ]] || fail "There is no example or option $1."; examples+=("$1") ;;
   esac
   shift
 done
 ((${#examples[@]})) || for directory in examples/*/; do
-  [[ $directory == examples/terraform/ ]] || examples+=("$(basename "$directory")")
+  [[ $directory == examples/lambda-compose/ || $directory == examples/terraform/ ]] || examples+=("$(basename "$directory")")
 done
 [[ -f $cache/polyqueue.jar ]] || fail 'Run scripts/install.sh first.'
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Runs "serverless offline start" with the plugin serverless-offline-sqs against a server, and checks that the plugin
-# creates its queue and hands a message to a function. The server needs POLYQUEUE_AWS_LENIENT=true, and no keys.
+# Runs "serverless offline start" against a server. Checks that the plugin serverless-offline-sqs creates its queue and hands
+# a message to a function, and that a Lambda trigger invokes a function again that has failed. The server needs
+# POLYQUEUE_AWS_LENIENT=true, POLYQUEUE_LAMBDA_ENDPOINT=http://localhost:3002, and no keys.
 #   scripts/serverless-offline.sh [endpoint, by default http://localhost:9324]
 # Exits with 77 if npm is missing or cannot install the packages. Version 3 of the framework needs no account.
 set -euo pipefail
@@ -48,3 +49,13 @@ await() {
 
 await call SendMessage MessageBody=Hello
 await grep -q 'The function got: Hello' output
+
+call DeleteQueue
+QUEUE=$QUEUE-triggered
+curl -fsS -o /dev/null "$ENDPOINT/?Action=CreateQueue&QueueName=$QUEUE&Attribute.1.Name=VisibilityTimeout&Attribute.1.Value=1"
+mapping=$(curl -fsS "$ENDPOINT/2015-03-31/event-source-mappings" -H 'Content-Type: application/json' \
+  -d "{\"FunctionName\": \"orders-dev-failOnce\", \"EventSourceArn\": \"arn:aws:sqs:us-east-1:000000000000:$QUEUE\"}" |
+  node -p 'JSON.parse(fs.readFileSync(0)).UUID')
+call SendMessage MessageBody=Hello
+await grep -q 'The second invocation got: Hello' output
+curl -fsS -o /dev/null -X DELETE "$ENDPOINT/2015-03-31/event-source-mappings/$mapping"

@@ -7,6 +7,18 @@ free_port() {
   echo "$port"
 }
 
+# For machines where Compose is a separate program
+accept_separate_compose() {
+  docker() {
+    if [[ $1 == compose ]] && ! command docker compose version >/dev/null 2>&1; then
+      shift
+      docker-compose "$@"
+    else
+      command docker "$@"
+    fi
+  }
+}
+
 # as_written <directory> <page> <mark> <port>: runs the command after the mark on the page, sends and receives a message,
 # and checks that the port is published on 127.0.0.1
 as_written() {
@@ -17,15 +29,7 @@ as_written() {
   command=${command//-p 127.0.0.1:$4:/-p 127.0.0.1:$port:}
   command=${command//-v polyqueue:/-v polyqueue-page:}
   echo "+ $command"
-  # for machines where Compose is a separate program
-  docker() {
-    if [[ $1 == compose ]] && ! command docker compose version >/dev/null 2>&1; then
-      shift
-      docker-compose "$@"
-    else
-      command docker "$@"
-    fi
-  }
+  accept_separate_compose
   export COMPOSE_PROJECT_NAME=polyqueue-page POLYQUEUE_PORT=$port
   (cd "$1" && eval "$command") &
   for ((i = 0; i < 180; i++)); do
@@ -72,6 +76,23 @@ from_elasticmq() {
   as_written "$work/elasticmq" docs/guides/moving-from-elasticmq.md '<!-- docker-command -->' 9324
   grep '/uploads</QueueUrl>' "$work/queues"
   remove_volume
+}
+
+lambda_commands() {
+  local commands i
+  POLYQUEUE_PORT=$(free_port)
+  export COMPOSE_PROJECT_NAME=polyqueue-page POLYQUEUE_PORT
+  commands=$(snippet docs/guides/lambda.md '<!-- lambda-commands -->')
+  accept_separate_compose
+  cd examples/lambda-compose
+  trap 'docker compose logs; docker compose down --volumes' EXIT
+  eval "${commands//localhost:9324/localhost:$POLYQUEUE_PORT}"
+  for ((i = 0; i < 6; i++)); do
+    curl -fsS "http://localhost:$POLYQUEUE_PORT/000000000000/orders-dead?Action=ReceiveMessage&WaitTimeSeconds=20" > "$work/dead"
+    ! grep -q '<Body>' "$work/dead" || break
+  done
+  grep '<Body>nonsense</Body>' "$work/dead"
+  docker compose logs billing | grep 'Billed 42'
 }
 
 remove_volume() {

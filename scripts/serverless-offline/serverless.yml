@@ -12,8 +12,6 @@ plugins:
   - serverless-offline
 
 custom:
-  serverless-offline:
-    lambdaPort: 0
   serverless-offline-sqs:
     autoCreate: true
     endpoint: ${env:ENDPOINT}
@@ -27,6 +25,8 @@ functions:
     events:
       - sqs:
           arn: !GetAtt Orders.Arn
+  failOnce:
+    handler: handler.failOnce
 
 resources:
   Resources:

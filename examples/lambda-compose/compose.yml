@@ -1,0 +1,17 @@
+# A queue that triggers a function in AWS's base image for Lambda: docker compose up
+services:
+  polyqueue:
+    build: ../..
+    image: polyqueue
+    environment:
+      POLYQUEUE_QUEUES: /etc/polyqueue/queues.yaml
+    volumes:
+      - ./queues.yaml:/etc/polyqueue/queues.yaml:ro
+    ports:
+      - "127.0.0.1:${POLYQUEUE_PORT:-9324}:9324"
+
+  billing:
+    image: amazon/aws-lambda-python:3.13
+    command: billing.handler
+    volumes:
+      - ./billing.py:/var/task/billing.py:ro
