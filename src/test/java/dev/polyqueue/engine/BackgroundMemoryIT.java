@@ -12,7 +12,9 @@ import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -78,6 +80,20 @@ class BackgroundMemoryIT {
         }
 
         assertThat(ended(task)).returns(Status.COMPLETED, MoveTask::status).returns(1L, MoveTask::moved);
+    }
+
+    @Test
+    void aClaimThatWaitsForMemoryEndsWhenItsCallerHasLeft() {
+        Queue queue = engine.standard();
+        engine.send(queue, "stays");
+        Receive abandoned = new Receive(queue, queue.primary(), 1, 30_000, 0, () -> false, null);
+
+        try (Reservation ignored = memory.reserve(memory.limit())) {
+            assertThat(get(server.bean(MessageService.class).receive(abandoned)))
+                    .isEmpty();
+        }
+
+        assertThat(engine.counts(queue).visible()).isOne();
     }
 
     @Test

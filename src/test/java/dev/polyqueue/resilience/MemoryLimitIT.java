@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,10 +47,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.model.FunctionResponseType;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -59,6 +66,7 @@ class MemoryLimitIT {
     private static final int MIB = 1 << 20;
     private static final int CLIENTS = 20;
     private static final int BATCH = 10;
+    private static final int LARGEST_BATCH = 10_000;
     private static final int SENDS_PER_CLIENT = 5;
     private static final int MESSAGES = CLIENTS * SENDS_PER_CLIENT;
     private static final Duration MAX_WAIT = Duration.ofMinutes(3);
@@ -72,6 +80,8 @@ class MemoryLimitIT {
     private static ServerProcess server;
     private static SqsClient sqs;
     private static SnsClient sns;
+    private static LambdaClient lambda;
+    private static FunctionEndpoint functions;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<RawConnection> connections = new ArrayList<>();
@@ -79,7 +89,12 @@ class MemoryLimitIT {
     @BeforeAll
     static void start() {
         database = TestPostgres.newDatabase();
-        server = ServerProcess.start(database, Map.of("POLYQUEUE_TEST_TOOLS", "true"), "-Xmx256m");
+        functions = new FunctionEndpoint();
+        server = ServerProcess.start(
+                database,
+                Map.of("POLYQUEUE_TEST_TOOLS", "true", "POLYQUEUE_LAMBDA_ENDPOINT", functions.baseUrl()),
+                "-Xmx256m");
+        lambda = Clients.lambda(server.url());
         sqs = Clients.sqs(server.url());
         sns = Clients.sns(server.url());
     }
@@ -88,6 +103,8 @@ class MemoryLimitIT {
     static void stop() {
         sqs.close();
         sns.close();
+        lambda.close();
+        functions.close();
         server.close();
     }
 
@@ -206,6 +223,86 @@ class MemoryLimitIT {
         assertThat(receive(queueUrls.get(199)))
                 .singleElement()
                 .satisfies(message -> assertThat(message.body()).hasSizeGreaterThan(1_000_000));
+    }
+
+    @Test
+    void aFunctionGetsTenThousandMessagesInOneEventAndCanNameThemAllAsFailed() {
+        String queueUrl = Clients.createQueue(sqs, "many");
+        List<SendMessageBatchRequestEntry> entries = IntStream.range(0, BATCH)
+                .mapToObj(i -> SendMessageBatchRequestEntry.builder()
+                        .id("id" + i)
+                        .messageBody("x".repeat(50))
+                        .build())
+                .toList();
+        assertThat(onEachClient(() -> {
+                    for (int i = 0; i < LARGEST_BATCH / BATCH / CLIENTS; i++) {
+                        unthrottled(() -> sqs.sendMessageBatch(
+                                send -> send.queueUrl(queueUrl).entries(entries)));
+                    }
+                }))
+                .succeedsWithin(MAX_WAIT);
+        sqs.setQueueAttributes(
+                set -> set.queueUrl(queueUrl).attributes(Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "1")));
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        functions.handling(invocation -> {
+            List<String> ids = invocation.messageIds();
+            sizes.add(ids.size());
+            return Answer.batchItemFailures(sizes.size() == 1 ? ids : List.of());
+        });
+
+        String mapping = map(queueUrl, "many", LARGEST_BATCH, 300);
+
+        await().atMost(MAX_WAIT).until(() -> sizes.size() >= 2 && Clients.messagesIn(sqs, queueUrl) == 0);
+        assertThat(sizes).containsExactly(LARGEST_BATCH, LARGEST_BATCH);
+        unmap(mapping);
+    }
+
+    @Test
+    void aFunctionThatHangsOnAHundredQueuesLeavesRoomForTheLargestEventsOfAnother() {
+        String topic = createTopic("hanging", Map.of("MaximumMessageSize", "" + MIB));
+        functions.handling(
+                invocation -> invocation.target().contains("/hanging/") ? Answer.silent() : Answer.ok("null"));
+        List<String> queueUrls = IntStream.range(0, 100)
+                .mapToObj(i -> Clients.createQueue(sqs, "hanging-" + i))
+                .toList();
+        List<String> mappings = new ArrayList<>();
+        for (String queueUrl : queueUrls) {
+            sns.subscribe(subscribe -> subscribe.topicArn(topic).protocol("sqs").endpoint(arn(queueUrl)));
+            mappings.add(map(queueUrl, "hanging", BATCH, 0));
+        }
+
+        publish(topic, "x".repeat(1_000_000));
+        queueUrls.forEach(queueUrl ->
+                await().atMost(MAX_WAIT).pollDelay(Duration.ZERO).until(() -> Clients.messagesIn(sqs, queueUrl) == 1));
+        String working = fill(sqs, "working");
+        mappings.add(map(working, "working", BATCH, 1));
+
+        await().atMost(MAX_WAIT).until(() -> Clients.messagesIn(sqs, working) == 0);
+        int notHeld = queueUrls.stream()
+                .mapToInt(queueUrl -> Clients.visibleIn(sqs, queueUrl))
+                .sum();
+        assertThat(notHeld).as("messages of 1 MB, with 32 MB for all mappings").isBetween(100 - 32, 99);
+        mappings.forEach(MemoryLimitIT::unmap);
+    }
+
+    /** Returns the UUID of the mapping. */
+    private static String map(String queueUrl, String function, int batchSize, int windowSeconds) {
+        return lambda.createEventSourceMapping(create -> create.eventSourceArn(arn(queueUrl))
+                        .functionName(function)
+                        .batchSize(batchSize)
+                        .maximumBatchingWindowInSeconds(windowSeconds)
+                        .functionResponseTypes(FunctionResponseType.REPORT_BATCH_ITEM_FAILURES))
+                .uuid();
+    }
+
+    private static void unmap(String uuid) {
+        lambda.deleteEventSourceMapping(delete -> delete.uuid(uuid));
+    }
+
+    private static String arn(String queueUrl) {
+        return sqs.getQueueAttributes(get -> get.queueUrl(queueUrl).attributeNames(QueueAttributeName.QUEUE_ARN))
+                .attributes()
+                .get(QueueAttributeName.QUEUE_ARN);
     }
 
     /** Each control character takes six bytes in an envelope, and one in the request. */

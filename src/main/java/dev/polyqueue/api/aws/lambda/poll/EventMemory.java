@@ -1,9 +1,8 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.SharedLimit;
 import java.net.URI;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Bounds the bytes of the messages that all mappings hold. They may be held for minutes, so they are not counted in the
@@ -17,27 +16,28 @@ final class EventMemory {
     /** Lets one URL fill the largest event. */
     private static final long MIN_BYTES = 16L << 20;
 
-    private final Map<URI, Long> heldByUrl = new HashMap<>();
-    private long free;
+    private final SharedLimit limit;
 
     EventMemory(MemoryBudget budget) {
-        this.free = Math.max(budget.limit(), MIN_BYTES);
+        this.limit = new SharedLimit(Math.max(budget.limit(), MIN_BYTES));
     }
 
+    /** Whether the mappings of a URL may receive. How much that brings is not known beforehand. */
     synchronized boolean hasRoom(URI url) {
-        return heldByUrl.getOrDefault(url, 0L) < free;
+        return limit.allows(url.toString(), 0, false);
     }
 
     /** Counts messages that are already in memory, even if there is no room. */
-    Reservation reserve(URI url, long bytes) {
-        add(url, bytes);
-        return () -> add(url, -bytes);
+    synchronized Reservation reserve(URI url, long bytes) {
+        if (bytes == 0) {
+            return () -> {};
+        }
+        limit.take(url.toString(), bytes);
+        return () -> release(url, bytes);
     }
 
-    private synchronized void add(URI url, long bytes) {
-        free -= bytes;
-        heldByUrl.merge(url, bytes, Long::sum);
-        heldByUrl.remove(url, 0L);
+    private synchronized void release(URI url, long bytes) {
+        limit.release(url.toString(), bytes);
     }
 
     /** Must be released exactly once. */

@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.lambda.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.FunctionEndpoint.Invocation;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,30 @@ class FifoMappingIT {
                 .containsExactly(List.of('0', '1', '2'), List.of('0', '1', '2'), List.of('3', '4'));
         assertThat(queue.function.maxConcurrency()).isEqualTo(1);
         queue.awaitEmpty();
+    }
+
+    @Test
+    @Contract(value = "4", evidence = Evidence.ASSUMED)
+    void aMessageThatTakesTheFiltersTooLongFailsWithThoseThatFollow() {
+        // Each of 1,000 alternatives tries 50 wildcards on 100,000 values.
+        String anyOfTen = "{\"$or\":[" + join(10, "{\"k\":[1,1%d]}") + "]}";
+        String slow = "{\"body\":{\"a\":[%s],\"b\":%2$s,\"c\":%2$s,\"d\":%2$s}}"
+                .formatted(join(50, "{\"wildcard\":\"*x%d*\"}"), anyOfTen);
+        String others = "\"b\":{\"k\":1},\"c\":{\"k\":1},\"d\":{\"k\":1}}";
+        queue.sendToGroup("group", "{\"a\":[" + join(100_000, "\"%d\"") + "]," + others);
+        queue.sendToGroup("group", "{\"a\":\"x0\"," + others);
+
+        queue.map(members -> members.filterCriteria(criteria -> criteria.filters(filter -> filter.pattern(slow))));
+        queue.awaitIdle();
+
+        assertThat(queue.batches()).isEmpty();
+        assertThat(queue.inFlight()).isEqualTo(2);
+        assertThat(queue.pollers().latestFailure(queue.mapping()).orElseThrow().reason())
+                .isEqualTo("the filters took more than 5 s");
+    }
+
+    private static String join(int count, String format) {
+        return IntStream.range(0, count).mapToObj(format::formatted).collect(Collectors.joining(","));
     }
 
     private static int number(JsonNode record) {

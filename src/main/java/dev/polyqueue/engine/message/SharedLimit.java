@@ -1,4 +1,4 @@
-package dev.polyqueue.engine.topic;
+package dev.polyqueue.engine.message;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -7,7 +7,7 @@ import java.util.Map;
  * A limit on slots or bytes that no single host can use up. A host may hold only as much as it leaves free, so the
  * first host that hangs gets half, the next one half of the rest, and so on. Not thread-safe.
  */
-final class SharedLimit {
+public final class SharedLimit {
 
     /**
      * For an idle endpoint, a host may hold three times what it leaves free, so that its hanging endpoints do not block
@@ -19,7 +19,7 @@ final class SharedLimit {
     private final Map<String, Long> byHost = new HashMap<>();
     private long used;
 
-    SharedLimit(long capacity) {
+    public SharedLimit(long capacity) {
         this.capacity = capacity;
     }
 
@@ -28,17 +28,18 @@ final class SharedLimit {
      *
      * @param idleEndpoint whether the amount is for an endpoint with no push in progress
      */
-    boolean allows(String host, long amount, boolean idleEndpoint) {
+    public boolean allows(String host, long amount, boolean idleEndpoint) {
         long held = byHost.getOrDefault(host, 0L);
         long free = capacity - used - counted(amount);
         return free >= 0 && (held == 0 || held + counted(amount) <= free * (idleEndpoint ? IDLE_ENDPOINT_FACTOR : 1));
     }
 
-    void take(String host, long amount) {
+    /** Counts the amount, whether or not it is allowed. */
+    public void take(String host, long amount) {
         add(host, counted(amount));
     }
 
-    void release(String host, long amount) {
+    public void release(String host, long amount) {
         add(host, -counted(amount));
     }
 
