@@ -37,8 +37,8 @@ final class Intake {
      * The messages of one receive.
      *
      * @param refused those that match no filter
-     * @param undecided those for which the filters had no time left. They follow all others, so no FIFO message overtakes
-     *     them
+     * @param undecided those for which the filters had no time left. They follow all others, so no FIFO message
+     *     overtakes them
      */
     record Received(List<HeldMessage> accepted, List<HeldMessage> refused, List<HeldMessage> undecided) {
 

@@ -21,8 +21,8 @@ public interface MappingObserver {
     default void invoked(EventSourceMapping mapping, Outcome.Kind outcome, String reason, int messages) {}
 
     /**
-     * Messages have failed and stay in the queue. If the mapping has hidden them for longer than the visibility timeout,
-     * a change of their visibility follows.
+     * Messages have failed and stay in the queue. If the mapping has hidden them for longer than the visibility
+     * timeout, a change of their visibility follows.
      *
      * @param visibleAt when the last of them returns, unless the handler has changed its visibility; epoch milliseconds
      *     of the account's clock, which may have passed
