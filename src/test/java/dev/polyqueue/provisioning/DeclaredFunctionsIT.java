@@ -11,6 +11,7 @@ import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.MappingDefinition;
+import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -171,6 +172,27 @@ class DeclaredFunctionsIT {
         assertThat(mappings()).containsExactlyInAnyOrder(declared, later);
         assertThat(functions()).containsExactlyInAnyOrder(declared.function(), later.function());
         assertThat(registry.current().definition(declared.function())).isEqualTo(before);
+    }
+
+    @Test
+    void aDeclaredTriggerDeliversAndDoesSoAgainAfterARestore() {
+        try (FunctionEndpoint endpoint = new FunctionEndpoint()) {
+            declare("""
+                    sqs: {queues: [{name: mails}]}
+                    lambda: {functions: [{name: mailer, endpoint: '%s', triggers: [{queue: mails}]}]}
+                    """.formatted(endpoint.baseUrl()));
+            account.tools.post("snapshots/base", "");
+            account.tools.send("mails", "before");
+            assertThat(endpoint.awaitInvocations(1).get(0).target())
+                    .isEqualTo("/2015-03-31/functions/mailer/invocations");
+            mappings().forEach(service::delete);
+
+            account.tools.post("snapshots/base/restore", "");
+            account.tools.send("mails", "after");
+
+            endpoint.awaitInvocations(2);
+            assertThat(endpoint.bodies()).containsExactly("before", "after");
+        }
     }
 
     @Test
