@@ -7,6 +7,7 @@ import dev.polyqueue.admin.testtools.CreatedAccount;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Receiver;
+import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,30 @@ class DeclaredTopicsIT {
             await().until(() -> receiver.posts().size() == 2);
             assertThat(receiver.bodies().get(1)).isEqualTo("x");
             assertThat(subscriptions()).hasSize(3);
+        }
+    }
+
+    @Test
+    void aSubscriptionNamesAFunctionOfTheAccountOfTheTest() {
+        try (FunctionEndpoint endpoint = new FunctionEndpoint()) {
+            assertThat(declare(FILE + """
+                            - {function: billing}
+                    lambda:
+                      functions:
+                        - {name: billing, region: eu-central-1, endpoint: '%s'}
+                    """.formatted(endpoint.baseUrl())).status())
+                    .isEqualTo(200);
+
+            sns.publish(topic, "x");
+
+            FunctionEndpoint.Invocation invocation =
+                    endpoint.awaitInvocations(1).get(0);
+            assertThat(invocation.bodies()).containsExactly("x");
+            assertThat(invocation.target()).isEqualTo("/2015-03-31/functions/billing/invocations");
+            assertThat(subscriptions())
+                    .filteredOn(each -> each.protocol().equals("lambda"))
+                    .extracting(Subscription::endpoint)
+                    .containsExactly("arn:aws:lambda:eu-central-1:" + sns.account + ":function:billing");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.secret.ClusterSecretService;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -15,6 +16,7 @@ public class SigningKeyService {
     private static final Logger log = LoggerFactory.getLogger(SigningKeyService.class);
 
     private final SingletonSupplier<SigningKey> key;
+    private final CompletableFuture<Void> prepared = new CompletableFuture<>();
 
     SigningKeyService(ClusterSecretService secrets) {
         this.key = SingletonSupplier.of(() -> SigningKey.of(secrets));
@@ -36,7 +38,14 @@ public class SigningKeyService {
             key.obtain();
         } catch (RuntimeException e) {
             log.debug("Cannot prepare the signing key; its first use tries again", e);
+        } finally {
+            prepared.complete(null);
         }
+    }
+
+    /** Completes when the preparation after startup has ended, even if it has failed. */
+    public CompletableFuture<Void> prepared() {
+        return prepared.copy();
     }
 
     /** Returns the key. May block during the first seconds after startup, until the key is ready. */

@@ -3,6 +3,9 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.engine.function.FunctionDefinition;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.FunctionService;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,6 +32,22 @@ class SnsTopicsIT {
         assertThat(latestEvent(filtered).at("/reason").stringValue()).contains("filter policy");
         assertThat(latestEvent(missing).at("/reason").stringValue()).contains("does not exist");
         assertThat(latestEvent(pending).at("/reason").stringValue()).contains("pending");
+    }
+
+    @Test
+    void theSubscriptionOfAFunctionHasANoteUntilTheFunctionHasAnEndpoint() {
+        assertThat(send("POST", "/subscriptions", "{\"function\": \"bill\"}").statusCode())
+                .isEqualTo(204);
+        assertThat(json("").at("/subscriptions/0/note").stringValue()).contains("The function bill has no endpoint");
+
+        sns.server
+                .bean(FunctionService.class)
+                .createFunction(
+                        new FunctionKey(sns.account, Sns.REGION, "bill"),
+                        new FunctionDefinition("http://localhost:1", null, null, false))
+                .orElseThrow();
+
+        assertThat(json("").at("/subscriptions/0").hasNonNull("note")).isFalse();
     }
 
     @Test

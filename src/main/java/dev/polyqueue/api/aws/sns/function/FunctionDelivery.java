@@ -11,6 +11,7 @@ import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.AttemptResult;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.platform.push.SigningKeyService;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -28,13 +29,15 @@ public class FunctionDelivery {
 
     private final Endpoints endpoints;
     private final Invoker invoker;
+    private final SigningKeyService keys;
 
     /** The requests for a place that have not been granted yet, with their accounts. */
     private final Map<CompletableFuture<Place>, String> waiting = new ConcurrentHashMap<>();
 
-    FunctionDelivery(Endpoints endpoints, Invoker invoker) {
+    FunctionDelivery(Endpoints endpoints, Invoker invoker, SigningKeyService keys) {
         this.endpoints = endpoints;
         this.invoker = invoker;
+        this.keys = keys;
     }
 
     /** The endpoint of the function that the ARN names, in the topic's account and region; empty if it has none. */
@@ -68,6 +71,8 @@ public class FunctionDelivery {
         CompletableFuture<Place> place = invoker.awaitPlace(account, target);
         waiting.put(place, account);
         return place.whenComplete((granted, withdrawal) -> waiting.remove(place))
+                // A new server may need longer for the key that signs the event than an endpoint has to connect.
+                .thenCombine(keys.prepared(), (granted, prepared) -> granted)
                 .thenCompose(granted -> granted.invoke(event))
                 .thenApply(FunctionDelivery::resultOf);
     }
