@@ -67,7 +67,7 @@ class MessageSignatureIT {
     @Slow
     void envelopesInQueuesVerifyWithTheCertificateOfAServerThatStartsLater() throws Exception {
         String topic = sns.topic();
-        String queue = sns.queue();
+        String queue = sns.queue(Map.of("VisibilityTimeout", "3600")); // longer than a server may take to start
         sns.subscribe(topic, "sqs", queue, Map.of());
         sns.publish(topic, "first");
         sns.set(topic, "SignatureVersion", "2");
