@@ -72,8 +72,8 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         new QueueFiles(
                         List.of(
                                 new SqsSection(),
+                                new LambdaSection(), // before SNS, which discards messages for an unknown function
                                 new SnsSection(),
-                                new LambdaSection(),
                                 new OciSection(),
                                 new MnsSection()),
                         elasticMq)

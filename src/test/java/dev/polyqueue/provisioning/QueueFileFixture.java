@@ -35,8 +35,8 @@ final class QueueFileFixture {
         new QueueFiles(
                         List.of(
                                 new SqsSection(),
-                                new SnsSection(),
                                 new LambdaSection(),
+                                new SnsSection(),
                                 new OciSection(),
                                 new MnsSection()),
                         ElasticMqConfiguration.apply(context))
