@@ -2548,7 +2548,7 @@ paths:
     get:
       tags:
       - Queues
-      summary: "Shows how topics, queues, consumer groups and dead-letter queues are connected, with their counts"
+      summary: "Shows how topics, queues, consumer groups, dead-letter queues and functions are connected, with their counts"
       description: "The diagram has at most 100 nodes. If there are more, connected nodes come first, and among them the queues in the worst state."
       operationId: showDiagram
       parameters:
@@ -3037,20 +3037,24 @@ components:
           type: string
           enum:
           - subscription
+          - mapping
           - consumerGroup
           - deadLetters
           - copyTo
           - moveTo
         filter:
           type: string
-          description: "The filter policy or tag of a subscription, or the filter of a consumer group; absent if all messages pass"
+          description: "The filter policy or tag of a subscription, or the filter of a consumer group or an event source mapping; absent if all messages pass"
         maxReceiveCount:
           type: integer
           format: int32
           description: The number of receives after which a message is dead-lettered
         failure:
           type: string
-          description: "Why the latest push from this server failed, or why the subscription gets nothing; otherwise absent"
+          description: "Why the latest push or invocation from this server failed, or why the target gets nothing; otherwise absent"
+        enabled:
+          type: boolean
+          description: Whether an event source mapping polls its queue; absent for other edges
       required:
       - from
       - kind
@@ -3067,6 +3071,7 @@ components:
           enum:
           - topic
           - endpoint
+          - function
           - queue
           - consumerGroup
           - deadLetterQueue
@@ -3080,7 +3085,7 @@ components:
           type: string
         key:
           type: string
-          description: "The key of the queue that the node is or belongs to, or the name of the topic"
+          description: "The key of the queue that the node is or belongs to, or the name of the topic. A function belongs to the first queue that invokes it, or else to the first topic"
         group:
           type: string
           description: The consumer group or dead-letter group within the queue; absent for the queue itself
@@ -3097,6 +3102,9 @@ components:
           type: integer
           format: int64
           description: How many messages of a topic have not yet been delivered to every subscription
+        endpoint:
+          type: string
+          description: "The URL of a function, with `****` for the parts that may be secret; absent if it has none"
       required:
       - account
       - api
@@ -3234,6 +3242,24 @@ components:
       - requests
       - seconds
       - waiting
+    FailureView:
+      type: object
+      description: "A failure of an event source mapping: the function was not reached, or messages have failed."
+      properties:
+        reason:
+          type: string
+          description: "May quote the endpoint, so it must be shown as plain text"
+        time:
+          type: string
+          format: date-time
+          description: On the account's clock
+        recovered:
+          type: boolean
+          description: Whether a whole batch has succeeded since
+      required:
+      - reason
+      - recovered
+      - time
     FilterTrial:
       type: object
       description: The result of trying out a filter.
@@ -3311,6 +3337,58 @@ components:
       - account
       - name
       - region
+    MappingView:
+      type: object
+      description: "An event source mapping, which invokes a Lambda function with the messages of a queue."
+      properties:
+        id:
+          type: string
+          description: Its UUID
+        function:
+          type: string
+          description: The name of the function
+        endpoint:
+          type: string
+          description: "The URL of the function, with `****` for the parts that may be secret; absent if it has none"
+        enabled:
+          type: boolean
+        attached:
+          type: boolean
+          description: Whether a test has attached it
+        batchSize:
+          type: integer
+          format: int32
+        window:
+          type: integer
+          format: int64
+          description: For how many seconds a batch waits for more messages
+        reportsItemFailures:
+          type: boolean
+          description: Whether the function's answer names the messages that failed
+        filters:
+          type: array
+          description: "Patterns of which a message must match one, or it is deleted; empty if all messages pass"
+          items:
+            type: string
+        maximumConcurrency:
+          type: integer
+          format: int32
+          description: The limit of its invocations on each server; absent if only that of the endpoint applies
+        note:
+          type: string
+          description: Why it invokes nothing although it is enabled; otherwise absent
+        failure:
+          $ref: "#/components/schemas/FailureView"
+          description: "Its latest failure on this server; absent if there was none, or if it is disabled"
+      required:
+      - attached
+      - batchSize
+      - enabled
+      - filters
+      - function
+      - id
+      - reportsItemFailures
+      - window
     MessageCounts:
       type: object
       properties:
@@ -3700,6 +3778,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ConsumerGroupView"
+        mappings:
+          type: array
+          description: The event source mappings that invoke Lambda functions with its messages
+          items:
+            $ref: "#/components/schemas/MappingView"
         messageFields:
           type: array
           description: The message fields that the queue supports besides the body and attributes
@@ -3737,6 +3820,7 @@ components:
       - fifo
       - groups
       - key
+      - mappings
       - maximumMessageSize
       - messageFields
       - modified

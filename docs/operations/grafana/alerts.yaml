@@ -100,3 +100,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $value | humanize }} messages of the topic {{ $labels.topic }} could not be delivered to a subscriber'
+
+      - alert: PolyqueueFunctionUnreachable
+        # A topic pauses for up to 5 minutes between attempts, so the range is longer than that
+        expr: |
+          sum by (instance, account, region, function) (
+              rate(polyqueue_function_invocations_seconds_count{outcome=~"not_reached|unknown_function"}[6m])) > 0
+            unless sum by (instance, account, region, function) (
+              rate(polyqueue_function_invocations_seconds_count{outcome=~"success|function_error"}[6m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} cannot reach the function {{ $labels.function }}'

@@ -17,6 +17,7 @@ const KINDS = {
   consumerGroup: ['Consumer group', 'M6 7.5a2 2 0 1 0 0-4 2 2 0 0 0 0 4M2 13a4 3.5 0 0 1 8 0M10.5 3.7a2 2 0 0 1 0 3.6M12 9.8A4 3.5 0 0 1 14 13'],
   deadLetterQueue: ['Dead-letter queue', 'M8 2l6 6-6 6-6-6zM8 5.5v3M8 10.5h.01'],
   endpoint: ['Endpoint', 'M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2M2 8h12M8 2c-3 3-3 9 0 12 3-3 3-9 0-12'],
+  function: ['Function', 'M4 2.5h2.5l5 11h2M8 6l-4.5 7.5'],
 };
 
 const FORWARDING = { copyTo: 'copied', moveTo: 'moved' };
@@ -24,7 +25,7 @@ const NARROW = matchMedia('(max-width: 700px)');
 const DIRECTIONS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
 /**
- * How topics, queues, consumer groups and dead-letter queues are connected, and how many messages are in each.
+ * How topics, queues, consumer groups, dead-letter queues and functions are connected, and how many messages are in each.
  *
  * @extends {Component<{ filters: Filters }, DiagramState>}
  */
@@ -125,7 +126,7 @@ export class DiagramScreen extends Component {
       div({ class: 'canvas', style: { width: `${width}px`, height: `${height}px` } },
         svg({ width, height, 'aria-hidden': 'true' }, edges.map((edge, i) => {
           const tone = edge.failure || edge.kind === 'deadLetters' && total(byId.get(edge.to)) > 0 ? 'alarm' : 'plain';
-          return path({ class: `edge ${edge.kind} ${tone}`, d: arranged.edges[i].path, 'marker-end': `url(#arrow-${tone})` });
+          return path({ class: `edge ${edge.kind} ${tone} ${edge.enabled === false ? 'disabled' : ''}`, d: arranged.edges[i].path, 'marker-end': `url(#arrow-${tone})` });
         })),
         edges.map((edge, i) => edge.label && span({ class: `label ${edge.failure ? 'alarm' : ''}`, title: edge.failure ?? edge.label, 'aria-hidden': 'true',
           style: { left: `${arranged.edges[i].x}px`, top: `${arranged.edges[i].y}px` } }, edge.label)),
@@ -137,7 +138,7 @@ export class DiagramScreen extends Component {
 
   /**
    * @param {Node} node
-   * @param {string} [failure] why pushes to it fail
+   * @param {string} [failure] why pushes to it or its invocations fail
    * @param {string[]} [targets] its edges in words
    */
   node(node, failure, targets = []) {
@@ -147,7 +148,7 @@ export class DiagramScreen extends Component {
       span({ class: 'kind' },
         svg({ viewBox: '0 0 16 16', width: 14, height: 14, 'aria-hidden': 'true' }, path({ d: icon })),
         node.queue?.fifo && node.kind === 'queue' ? 'FIFO queue' : kind,
-        span({ class: 'api' }, node.enabled === false ? 'disabled' : node.api)),
+        span({ class: 'api' }, node.enabled === false ? 'disabled' : node.kind === 'function' ? 'Lambda' : node.api)),
       span({ class: 'name' }, node.name),
       span({ class: 'counts' }, failure ? span({ class: 'alarm reason', title: failure }, failure) : this.counts(node)),
       targets.length > 0 && span({ class: 'unseen' }, targets.join(' ')));
@@ -157,6 +158,9 @@ export class DiagramScreen extends Component {
   counts(node) {
     if (node.kind === 'endpoint') {
       return span({ class: 'zero' }, 'Gets pushes');
+    }
+    if (node.kind === 'function') {
+      return span({ class: 'zero reason', title: node.endpoint }, node.endpoint?.match(/\/\/(?:[^/]*@)?([^/]*)/)[1] ?? 'No endpoint');
     }
     if (node.kind === 'topic') {
       return span({ class: node.waiting ? '' : 'zero' }, `${count(node.waiting)} waiting`);
@@ -188,9 +192,9 @@ function total(node) {
 
 /** @param {Node} node */
 function link({ kind, api, account, region, key, group }) {
-  return kind === 'topic' || kind === 'endpoint'
+  return kind === 'topic' || kind === 'endpoint' || kind === 'function' && api === 'SNS'
     ? address({ topic: { api, account, region, name: key } })
-    : address({ queue: { api, account, region, key }, filters: { group } });
+    : address({ queue: { api, account, region, key }, filters: kind === 'function' ? { view: 'triggers' } : { group } });
 }
 
 /**
@@ -205,7 +209,7 @@ function merged(edges) {
     const ends = JSON.stringify([edge.from, edge.to]);
     const other = byEnds.get(ends);
     const label = edge.maxReceiveCount ? `after ${count(edge.maxReceiveCount)} ${edge.maxReceiveCount === 1 ? 'receive' : 'receives'}`
-      : edge.filter ?? FORWARDING[edge.kind] ?? '';
+      : edge.enabled === false ? 'disabled' : edge.filter ?? FORWARDING[edge.kind] ?? '';
     byEnds.set(ends, other ? { ...edge, failure: edge.failure ?? other.failure, label: `${other.label || 'all'}, ${label || 'all'}` } : { ...edge, label });
   }
   return [...byEnds.values()];

@@ -16,6 +16,7 @@ import { MessagePanel } from './message.js';
 import { address, IMPORT, NEW } from './route.js';
 import { Settings } from './settings.js';
 import { STATE_NAMES } from './states.js';
+import { Triggers } from './triggers.js';
 
 const { a, button, code, div, h1, nav, p, progress, small, span } = tags;
 
@@ -30,6 +31,7 @@ const VIEWS = [
   ['message-groups', 'Message groups', queue => queue.fifo],
   ['causes', 'Causes', (queue, group) => queue.sources.length > 0 || Boolean(group.deadLettersOf)],
   ['groups', 'Consumer groups', queue => queue.api === 'OCI'],
+  ['triggers', 'Triggers', queue => queue.mappings.length > 0],
   ['activity', 'Activity', () => true],
   ['settings', 'Settings', () => true],
 ];
@@ -117,6 +119,7 @@ export class QueueScreen extends Component {
       case 'message-groups': return h(MessageGroupsScreen, { api, route, clock, changed });
       case 'causes': return h(CausesScreen, { api, route, clock, changed, changes });
       case 'groups': return h(ConsumerGroups, { queue, api, refresh });
+      case 'triggers': return h(Triggers, { queue, clock });
       case 'activity': return h(Activity, { queue, api, route });
       case 'settings': return h(Settings, { queue, api, refresh });
       default: return undefined;
@@ -151,7 +154,8 @@ export class QueueScreen extends Component {
               mark('dead'), `${count(queue.deadLetters)} dead letters`),
             deadLetterQueue && span(' · dead-letter queue ', a({ href: sibling(deadLetterQueue) }, deadLetterQueue)),
             sources.length > 0 && span(' · dead letters of ',
-              sources.map((source, i) => [i > 0 && ', ', a({ href: sibling(source) }, source)])))),
+              sources.map((source, i) => [i > 0 && ', ', a({ href: sibling(source) }, source)])),
+            queue.mappings.length > 0 && span(' · triggers ', queue.mappings.map((mapping, i) => [i > 0 && ', ', trigger(queue, mapping)])))),
         !server.readOnly && div({ class: 'actions' },
           a({ class: 'button', href: address({ queue, message: NEW, filters: { ...this.props.route.filters, view: '' } }) }, 'Send message'),
           sources.length > 0 && button({ type: 'button', disabled: isMoving || !visible, onClick: this.redrive }, 'Redrive all'),
@@ -237,6 +241,17 @@ export class QueueScreen extends Component {
       run: () => this.api.request('POST', '/redrive').then(() => this.live?.now()),
     });
   };
+}
+
+/**
+ * A link to a trigger, which says on every tab if the function gets nothing or fails.
+ *
+ * @param {Queue} queue
+ * @param {Schemas['MappingView']} mapping
+ */
+function trigger(queue, { function: name, enabled, note, failure }) {
+  const state = !enabled ? ' (disabled)' : note || failure?.recovered === false ? ' (failing)' : '';
+  return a({ class: enabled && state ? 'alarm' : '', href: address({ queue, filters: { view: 'triggers' } }) }, name + state);
 }
 
 /** Scrolls a tab into view, since a phone cannot show all of them. */

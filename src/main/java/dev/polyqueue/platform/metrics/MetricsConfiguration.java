@@ -33,7 +33,8 @@ class MetricsConfiguration {
     /**
      * The settings {@code polyqueue.metrics.*}.
      *
-     * @param queues how many queues, and how many topics, get their own series in Prometheus. The rest are summed
+     * @param queues how many queues get their own series in Prometheus, and likewise topics, functions and event source
+     *     mappings. The rest are summed
      * @param refresh the minimum time between two message counts for Prometheus
      */
     @ConfigurationProperties("polyqueue.metrics")
@@ -68,8 +69,18 @@ class MetricsConfiguration {
 
     /** Limits the number of queues that appear as tag values of the OCI meters. */
     @Bean
-    BoundedTag ociQueues(Settings settings) {
-        return new BoundedTag("oci_queue.", "resourceId", settings.queues());
+    BoundedTags ociQueues(Settings settings) {
+        return new BoundedTags("oci_queue.", settings.queues(), "resourceId");
+    }
+
+    @Bean
+    BoundedTags measuredFunctions(Settings settings) {
+        return new BoundedTags("polyqueue.function.", settings.queues(), "function", "account", "region");
+    }
+
+    @Bean
+    BoundedTags measuredMappings(Settings settings) {
+        return new BoundedTags("polyqueue.mapping.", settings.queues(), "function", "account", "region", "queue");
     }
 
     @Bean

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
@@ -227,6 +229,64 @@ class FlowBrowserIT {
                   [...document.querySelectorAll('path.edge')].filter(edge => crosses(edge, label.getBoundingClientRect())).length));
                 """);
         assertThat(crossings).as("the edges behind each label").isEqualTo(List.of("1", "1", "1", "1", "1"));
+    }
+
+    @Test
+    void aFunctionOfTheDiagramLeadsToTheTriggersOfItsQueueWhoseFailureIsOnlyText() {
+        String hostile = "<img src=x onerror=alert(1)> " + "long".repeat(40);
+        try (FunctionEndpoint endpoint = new FunctionEndpoint().answering(Answer.error("TypeError", hostile))) {
+            client.declare("""
+                    sqs:
+                      queues: [{name: orders, deadLetterQueue: {name: dead, maxReceiveCount: 30}}, {name: dead}]
+                    lambda:
+                      functions:
+                        - name: billing
+                          endpoint: %1$s/secret
+                          triggers:
+                            - queue: orders
+                              FunctionResponseTypes: [ReportBatchItemFailures]
+                              FilterCriteria: {Filters: [{Pattern: {body: {kind: [order]}}}]}
+                        - name: audit
+                          endpoint: %1$s
+                          triggers:
+                            - queue: orders
+                              Enabled: false
+                              BatchSize: 100
+                              MaximumBatchingWindowInSeconds: 90
+                              ScalingConfig: {MaximumConcurrency: 2}
+                        - {name: mailer, endpoint: "%1$s"}
+                    sns: {topics: [{name: news, subscriptions: [{queue: orders}, {function: mailer}]}]}
+                    """.formatted(endpoint.baseUrl()));
+            client.send(client.urlOf("orders"), "{\"kind\":\"order\"}");
+
+            pages.open("diagram?account=" + client.account);
+            pages.seeTexts(".node.function.alarming .reason", "TypeError: " + hostile);
+            assertThat(pages.texts(".node.function .name")).containsExactlyInAnyOrder("audit", "billing", "mailer");
+            assertThat(pages.texts(".canvas .label")).contains("disabled");
+            pages.picture("lambda-diagram");
+
+            pages.see(By.cssSelector(".node.function.alarming")).click();
+            pages.see(By.linkText("billing (failing)"));
+            assertThat(pages.texts(".triggers .problem"))
+                    .singleElement()
+                    .asString()
+                    .endsWith("TypeError: " + hostile);
+            assertThat(pages.texts("main img")).isEmpty();
+            pages.seeText(endpoint.baseUrl() + "/****/2015-03-31/functions/billing/invocations");
+            pages.picture("lambda-triggers");
+
+            endpoint.answering(Answer.ok("null"));
+            client.send(client.urlOf("orders"), "{\"kind\":\"order\"}");
+            pages.seeText("Works again");
+            pages.see(By.linkText("billing"));
+            pages.picture("lambda-recovered");
+
+            pages.open("diagram?account=" + client.account);
+            pages.see(By.cssSelector(".node.function[title=mailer]")).click();
+            pages.seeText("function:mailer");
+        } finally {
+            client.request("DELETE", "/_polyqueue/accounts/" + client.account, Map.of());
+        }
     }
 
     @Test

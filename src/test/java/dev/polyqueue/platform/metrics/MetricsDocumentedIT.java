@@ -1,7 +1,10 @@
 package dev.polyqueue.platform.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +39,22 @@ class MetricsDocumentedIT {
                 .at("/items/0/id")
                 .stringValue();
         requests.oci("POST", "queues/" + queue + "/messages", "{'messages':[{'content':'dropped'}]}");
+        invokeAFunction(requests);
         scrape = Scrape.of(TestServer.shared().url());
+    }
+
+    private static void invokeAFunction(Requests requests) {
+        Sns aws = Sns.newAccount();
+        try (FunctionEndpoint endpoint = new FunctionEndpoint()) {
+            requests.declare(aws.account, """
+                    sqs: {queues: [{name: orders, region: %2$s}]}
+                    lambda: {functions: [{name: billing, region: %2$s, endpoint: "%1$s", triggers: [{queue: orders}]}]}
+                    """.formatted(endpoint.url(), Sns.REGION));
+            aws.sqs.sendMessage(request -> request.queueUrl(aws.url("orders")).messageBody("Hello"));
+            await().until(() -> Scrape.of(requests.server()).names().contains("polyqueue_mapping_messages_total"));
+        } finally {
+            requests.deleteAccount(aws.account);
+        }
     }
 
     @Test

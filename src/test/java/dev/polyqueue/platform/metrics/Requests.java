@@ -6,6 +6,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,6 +42,24 @@ record Requests(String server) {
         return answer(HttpRequest.newBuilder(URI.create(server + target))
                 .header("x-mns-version", "2015-06-06")
                 .method(method, BodyPublishers.ofString(body)));
+    }
+
+    /** Creates an account with the contents of a queue file. */
+    void declare(String account, String queueFile) {
+        JsonNode answer = send(account(account)
+                .PUT(BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(Map.of("queues", queueFile)))));
+        if (answer.has("detail")) {
+            throw new AssertionError(answer);
+        }
+    }
+
+    void deleteAccount(String account) {
+        answer(account(account).DELETE());
+    }
+
+    private HttpRequest.Builder account(String account) {
+        return HttpRequest.newBuilder(URI.create(server + "/_polyqueue/accounts/" + account))
+                .header("Content-Type", "application/json");
     }
 
     private static JsonNode send(HttpRequest.Builder request) {

@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows how topics, queues, consumer groups and dead-letter queues are connected. */
+/** Shows how topics, queues, consumer groups, dead-letter queues and functions are connected. */
 @Tag(name = "Queues")
 @RestController
 @ConditionalOnConsole
@@ -21,9 +21,9 @@ class DiagramController {
     }
 
     /**
-     * Shows how topics, queues, consumer groups and dead-letter queues are connected, with their counts. The diagram
-     * has at most 100 nodes. If there are more, connected nodes come first, and among them the queues in the worst
-     * state.
+     * Shows how topics, queues, consumer groups, dead-letter queues and functions are connected, with their counts. The
+     * diagram has at most 100 nodes. If there are more, connected nodes come first, and among them the queues in the
+     * worst state.
      *
      * @param search a part of a name, in any case. Selects the matching nodes and everything connected to them
      * @param account an account, or {@code default} for the default accounts. By default, all

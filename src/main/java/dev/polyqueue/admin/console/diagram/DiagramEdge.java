@@ -2,17 +2,19 @@ package dev.polyqueue.admin.console.diagram;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An arrow in the diagram, along which messages flow.
  *
- * @param filter the filter policy or tag of a subscription, or the filter of a consumer group; absent if all
- *     messages pass
+ * @param filter the filter policy or tag of a subscription, or the filter of a consumer group or an event source
+ *     mapping; absent if all messages pass
  * @param maxReceiveCount the number of receives after which a message is dead-lettered
- * @param failure why the latest push from this server failed, or why the subscription gets nothing; otherwise
- *     absent
+ * @param failure why the latest push or invocation from this server failed, or why the target gets nothing;
+ *     otherwise absent
+ * @param enabled whether an event source mapping polls its queue; absent for other edges
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record DiagramEdge(
@@ -21,11 +23,14 @@ record DiagramEdge(
         Kind kind,
         @Nullable String filter,
         @Nullable Integer maxReceiveCount,
-        @Nullable String failure) {
+        @Nullable String failure,
+        @Nullable Boolean enabled) {
 
     enum Kind {
         @JsonProperty("subscription")
         SUBSCRIPTION,
+        @JsonProperty("mapping")
+        MAPPING,
         @JsonProperty("consumerGroup")
         CONSUMER_GROUP,
         @JsonProperty("deadLetters")
@@ -37,19 +42,24 @@ record DiagramEdge(
     }
 
     static DiagramEdge subscription(String from, String to, @Nullable String filter, @Nullable String failure) {
-        return new DiagramEdge(from, to, Kind.SUBSCRIPTION, filter, null, failure);
+        return new DiagramEdge(from, to, Kind.SUBSCRIPTION, filter, null, failure, null);
+    }
+
+    static DiagramEdge mapping(String from, String to, MappingView mapping) {
+        String filter = mapping.filters().isEmpty() ? null : String.join(" or ", mapping.filters());
+        return new DiagramEdge(from, to, Kind.MAPPING, filter, null, mapping.problem(), mapping.enabled());
     }
 
     static DiagramEdge consumerGroup(String from, String to, @Nullable String filter) {
-        return new DiagramEdge(from, to, Kind.CONSUMER_GROUP, filter, null, null);
+        return new DiagramEdge(from, to, Kind.CONSUMER_GROUP, filter, null, null, null);
     }
 
     static DiagramEdge deadLetters(String from, String to, @Nullable Integer maxReceiveCount) {
-        return new DiagramEdge(from, to, Kind.DEAD_LETTERS, null, maxReceiveCount, null);
+        return new DiagramEdge(from, to, Kind.DEAD_LETTERS, null, maxReceiveCount, null, null);
     }
 
     static DiagramEdge forwarding(String from, String to, Forwarding forwarding) {
         return new DiagramEdge(
-                from, to, forwarding == Forwarding.COPY_TO ? Kind.COPY_TO : Kind.MOVE_TO, null, null, null);
+                from, to, forwarding == Forwarding.COPY_TO ? Kind.COPY_TO : Kind.MOVE_TO, null, null, null, null);
     }
 }

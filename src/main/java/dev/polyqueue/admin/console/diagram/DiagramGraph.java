@@ -27,13 +27,17 @@ final class DiagramGraph {
     private final Map<String, Vertex> vertices = new LinkedHashMap<>();
     private final Set<DiagramEdge> edges = new LinkedHashSet<>();
 
-    /** Nodes that are added earlier are preferred if not all can be shown. */
+    /** Nodes that are added earlier are preferred if not all can be shown. Of two with one ID, the first stays. */
     void addNode(String id, String name, Supplier<CompletableFuture<DiagramNode>> node) {
-        vertices.put(id, new Vertex(name, node));
+        vertices.putIfAbsent(id, new Vertex(name, node));
     }
 
     void addEdge(DiagramEdge edge) {
         edges.add(edge);
+    }
+
+    boolean hasNode(String id) {
+        return vertices.containsKey(id);
     }
 
     boolean getsDeadLetters(String id) {

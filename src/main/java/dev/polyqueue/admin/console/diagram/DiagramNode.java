@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  * A box in the diagram.
  *
  * @param id unique within the diagram
- * @param key the key of the queue that the node is or belongs to, or the name of the topic
+ * @param key the key of the queue that the node is or belongs to, or the name of the topic. A function belongs
+ *     to the first queue that invokes it, or else to the first topic
  * @param group the consumer group or dead-letter group within the queue; absent for the queue itself
  * @param queue absent unless the node is a queue
  * @param counts the message counts of a consumer group or dead-letter group; absent while they are being counted
  * @param enabled whether a consumer group gets new messages
  * @param waiting how many messages of a topic have not yet been delivered to every subscription
+ * @param endpoint the URL of a function, with {@code ****} for the parts that may be secret; absent if it has none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record DiagramNode(
@@ -33,13 +35,16 @@ record DiagramNode(
         @Nullable QueueView queue,
         @Nullable MessageCounts counts,
         @Nullable Boolean enabled,
-        @Nullable Long waiting) {
+        @Nullable Long waiting,
+        @Nullable String endpoint) {
 
     enum Kind {
         @JsonProperty("topic")
         TOPIC,
         @JsonProperty("endpoint")
         ENDPOINT,
+        @JsonProperty("function")
+        FUNCTION,
         @JsonProperty("queue")
         QUEUE,
         @JsonProperty("consumerGroup")
@@ -62,6 +67,7 @@ record DiagramNode(
                 queue,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -82,20 +88,56 @@ record DiagramNode(
                 null,
                 counts,
                 enabled,
+                null,
                 null);
     }
 
     static DiagramNode ofTopic(String id, TopicKey topic, long waiting) {
-        return of(id, Kind.TOPIC, topic.name(), topic, waiting);
+        return of(id, Kind.TOPIC, topic.name(), topic, waiting, null);
     }
 
     static DiagramNode ofEndpoint(String id, String address, TopicKey topic) {
-        return of(id, Kind.ENDPOINT, address, topic, null);
+        return of(id, Kind.ENDPOINT, address, topic, null, null);
     }
 
-    private static DiagramNode of(String id, Kind kind, String name, TopicKey topic, @Nullable Long waiting) {
+    static DiagramNode ofFunction(String id, String name, TopicKey topic, @Nullable String endpoint) {
+        return of(id, Kind.FUNCTION, name, topic, null, endpoint);
+    }
+
+    static DiagramNode ofFunction(String id, String name, QueueKey queue, @Nullable String endpoint) {
+        String api = queue.provider().queueApi().name();
+        return new DiagramNode(
+                id,
+                Kind.FUNCTION,
+                name,
+                api,
+                queue.account(),
+                queue.region(),
+                queue.name(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                endpoint);
+    }
+
+    private static DiagramNode of(
+            String id, Kind kind, String name, TopicKey topic, @Nullable Long waiting, @Nullable String endpoint) {
         String api = topic.provider().topicApi().name();
         return new DiagramNode(
-                id, kind, name, api, topic.account(), topic.region(), topic.name(), null, null, null, null, waiting);
+                id,
+                kind,
+                name,
+                api,
+                topic.account(),
+                topic.region(),
+                topic.name(),
+                null,
+                null,
+                null,
+                null,
+                waiting,
+                endpoint);
     }
 }

@@ -3,6 +3,8 @@ package dev.polyqueue.admin.console.diagram;
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
+import dev.polyqueue.admin.console.function.FunctionCatalog;
+import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.admin.console.queue.QueueCounts;
 import dev.polyqueue.admin.console.queue.QueueOrder;
 import dev.polyqueue.admin.console.queue.QueueView;
@@ -10,7 +12,10 @@ import dev.polyqueue.admin.console.topic.TopicApis;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.SubscriptionDescription;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -29,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/** Builds the diagram from the queues, consumer groups, topics and subscriptions of all APIs. */
+/** Builds the diagram from the queues, consumer groups, topics, subscriptions and mappings of all APIs. */
 @Service
 @ConditionalOnConsole
 class DiagramService {
@@ -40,13 +45,21 @@ class DiagramService {
     private final QueueCounts counts;
     private final TopicService topics;
     private final TopicApis topicApis;
+    private final FunctionCatalog functions;
     private final ApiNames apis;
 
-    DiagramService(QueueCatalog catalog, QueueCounts counts, TopicService topics, TopicApis topicApis, ApiNames apis) {
+    DiagramService(
+            QueueCatalog catalog,
+            QueueCounts counts,
+            TopicService topics,
+            TopicApis topicApis,
+            FunctionCatalog functions,
+            ApiNames apis) {
         this.catalog = catalog;
         this.counts = counts;
         this.topics = topics;
         this.topicApis = topicApis;
+        this.functions = functions;
         this.apis = apis;
     }
 
@@ -60,6 +73,7 @@ class DiagramService {
                 .values()
                 .forEach(
                         entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
+        functions.mappings(queue -> graph.hasNode(id(queue))).forEach(mapping -> addMapping(graph, mapping));
         List<Topic> found = topics.search(accounts.names(), "", MAX_TOPICS);
         CompletableFuture<Map<Long, Long>> waiting = topics.messageCounts(found);
         found.forEach(topic -> addTopic(graph, topic, waiting));
@@ -120,6 +134,14 @@ class DiagramService {
         return id;
     }
 
+    private void addMapping(DiagramGraph graph, EventSourceMapping mapping) {
+        MappingView view = functions.describe(mapping);
+        String target = add(
+                graph,
+                DiagramNode.ofFunction(id(mapping.function()), view.function(), mapping.queue(), view.endpoint()));
+        graph.addEdge(DiagramEdge.mapping(id(mapping.queue()), target, view));
+    }
+
     /** @param waiting the number of undelivered messages, by topic ID */
     private void addTopic(DiagramGraph graph, Topic topic, CompletableFuture<Map<Long, Long>> waiting) {
         String id = "topic/" + topic.id();
@@ -136,11 +158,9 @@ class DiagramService {
     private void addSubscription(DiagramGraph graph, String topicId, Topic topic, Subscription subscription) {
         SubscriptionDescription described = topicApis.of(topic).describe(topic, subscription);
         QueueKey queue = topic.queueOf(subscription);
-        String target = queue == null ? topicId + "/" + subscription.id() : id(queue);
-        if (queue == null) {
-            DiagramNode endpoint = DiagramNode.ofEndpoint(target, described.endpoint(), topic.key());
-            graph.addNode(target, endpoint.name(), () -> CompletableFuture.completedFuture(endpoint));
-        }
+        String target = queue == null
+                ? add(graph, subscriber(topicId + "/" + subscription.id(), topic, described.endpoint()))
+                : id(queue);
         String failure = topicApis
                 .latestFailure(topic, subscription)
                 .map(Failure::reason)
@@ -150,6 +170,24 @@ class DiagramService {
         if (deadLetterQueue != null) { // starts at the topic, because the subscribed queue never had these messages
             graph.addEdge(DiagramEdge.deadLetters(topicId, id(deadLetterQueue), null));
         }
+    }
+
+    /** A function is found by its name alone, in the topic's account and region (Lambda contract section 5). */
+    private DiagramNode subscriber(String endpointId, Topic topic, String address) {
+        return FunctionArn.parse(address)
+                .map(arn -> new FunctionKey(topic.key().account(), topic.key().region(), arn.name()))
+                .map(key -> DiagramNode.ofFunction(id(key), key.name(), topic.key(), functions.endpoint(key)))
+                .orElseGet(() -> DiagramNode.ofEndpoint(endpointId, address, topic.key()));
+    }
+
+    /** Adds a node that has nothing to count, and returns its ID. */
+    private static String add(DiagramGraph graph, DiagramNode node) {
+        graph.addNode(node.id(), node.name(), () -> CompletableFuture.completedFuture(node));
+        return node.id();
+    }
+
+    private static String id(FunctionKey key) {
+        return String.join("/", "function", key.account(), key.region(), key.name());
     }
 
     private static String id(QueueKey key) {

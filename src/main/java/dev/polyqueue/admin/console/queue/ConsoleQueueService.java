@@ -5,6 +5,8 @@ import dev.polyqueue.admin.console.catalog.QueueApi;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.function.FunctionCatalog;
+import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.admin.console.queue.QueueOrder.Position;
 import dev.polyqueue.admin.console.task.TaskView;
 import dev.polyqueue.api.ApiNames;
@@ -47,6 +49,7 @@ class ConsoleQueueService {
     private final MessageService messages;
     private final MoveTaskService redrives;
     private final BulkTaskService tasks;
+    private final FunctionCatalog functions;
     private final Clocks clocks;
     private final ApiNames apis;
     private final Map<Provider, QueueEditor> editors;
@@ -58,6 +61,7 @@ class ConsoleQueueService {
             MessageService messages,
             MoveTaskService redrives,
             BulkTaskService tasks,
+            FunctionCatalog functions,
             Clocks clocks,
             ApiNames apis,
             List<QueueEditor> editors) {
@@ -67,6 +71,7 @@ class ConsoleQueueService {
         this.messages = messages;
         this.redrives = redrives;
         this.tasks = tasks;
+        this.functions = functions;
         this.clocks = clocks;
         this.apis = apis;
         this.editors = editors.stream().collect(Collectors.toMap(QueueEditor::provider, editor -> editor));
@@ -117,6 +122,9 @@ class ConsoleQueueService {
         List<TaskView> latestTasks = tasks.latest(queue, MAX_TASKS).stream()
                 .map(task -> TaskView.of(task, clocks.service().now()))
                 .toList();
+        List<MappingView> mappings = functions.mappings(queue.key()::equals).stream()
+                .map(functions::describe)
+                .toList();
         Depth cached = counts.latest().get(queue.id());
         return consumerGroups(queue)
                 .thenApply(groups -> QueueDetails.of(
@@ -125,6 +133,7 @@ class ConsoleQueueService {
                         apis.of(queue),
                         clocks.now(queue.account()),
                         groups,
+                        mappings,
                         latestTasks,
                         redrive));
     }

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.queue;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.admin.console.task.TaskView;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param now the time on the account's clock
  * @param attributes the attributes that clients see, by their names in the API
+ * @param mappings the event source mappings that invoke Lambda functions with its messages
  * @param messageFields the message fields that the queue supports besides the body and attributes
  * @param attributeTypes the types of message attributes; empty if attributes are untyped
  * @param tasks the latest bulk tasks, newest first
@@ -38,6 +40,7 @@ record QueueDetails(
         Map<String, String> attributes,
         Map<String, String> tags,
         List<ConsumerGroupView> groups,
+        List<MappingView> mappings,
         Set<Field> messageFields,
         List<String> attributeTypes,
         List<TaskView> tasks,
@@ -49,6 +52,7 @@ record QueueDetails(
             QueueAdminAdapter api,
             long now,
             List<ConsumerGroupView> groups,
+            List<MappingView> mappings,
             List<TaskView> tasks,
             @Nullable MoveTask redrive) {
         var settings = queue.settings();
@@ -67,6 +71,7 @@ record QueueDetails(
                 api.attributes(queue),
                 queue.definition().tags(),
                 groups,
+                mappings,
                 api.messageFields(queue),
                 api.attributeTypes(),
                 tasks,

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda;
 
+import dev.polyqueue.engine.function.FunctionKey;
 import java.net.URI;
 import java.time.Duration;
 
@@ -9,4 +10,4 @@ import java.time.Duration;
  * @param url the whole URL to post to, which {@link dev.polyqueue.platform.push.HttpAddress#of} accepts
  * @param concurrency the limit of the URL: the lowest that any function of any account declares for it
  */
-public record Endpoint(URI url, int concurrency, Duration timeout, boolean allowEmptyAnswer) {}
+public record Endpoint(FunctionKey function, URI url, int concurrency, Duration timeout, boolean allowEmptyAnswer) {}

@@ -66,6 +66,7 @@ public class Endpoints {
         FunctionDefinition definition = functions.definition(function);
         return url(function, definition)
                 .map(url -> new Endpoint(
+                        function,
                         URI.create(url),
                         limits(functions).getOrDefault(url, url.endsWith(EMULATOR_PATH) ? 1 : DEFAULT_CONCURRENCY),
                         Objects.requireNonNullElse(definition.timeout(), MAX_TIMEOUT),

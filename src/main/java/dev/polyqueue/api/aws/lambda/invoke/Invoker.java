@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
 import dev.polyqueue.api.aws.lambda.invoke.Permits.Permit;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.platform.push.HttpAddress;
@@ -35,23 +36,25 @@ public class Invoker implements ServerState {
     private final PushClient client;
     private final InvokeSettings settings;
     private final AnswerMemory memory;
+    private final InvocationMetrics metrics;
     private final Permits places = new Permits();
     private final Set<Invocation> running = ConcurrentHashMap.newKeySet();
 
     /** The URLs that have ever answered. The one that did so longest ago is first. */
     private final Set<String> answered = new LinkedHashSet<>();
 
-    Invoker(PushClient client, InvokeSettings settings, MemoryBudget budget) {
+    Invoker(PushClient client, InvokeSettings settings, MemoryBudget budget, InvocationMetrics metrics) {
         this.client = client;
         this.settings = settings;
         this.memory = new AnswerMemory(budget);
+        this.metrics = metrics;
     }
 
     /**
      * Waits for a place at the target's URL, first come, first served. The future completes on a thread that must not
      * block, and never exceptionally. Cancelling it withdraws the request; if that fails, the place must be closed.
      */
-    public CompletableFuture<Place> awaitPlace(String account, Target target) {
+    public CompletableFuture<Place> awaitPlace(FunctionKey function, Target target) {
         HttpAddress to = target.address();
         Permit permit = places.request(target.url(), target.places());
         CompletableFuture<Place> place = new CompletableFuture<>();
@@ -61,16 +64,16 @@ public class Invoker implements ServerState {
             }
         });
         var unusedGrant = permit.granted()
-                .thenRun(() -> place.complete(new Place(permit, event -> invoke(account, target, to, permit, event))));
+                .thenRun(() -> place.complete(new Place(permit, event -> invoke(function, target, to, permit, event))));
         return place;
     }
 
     private CompletableFuture<Outcome> invoke(
-            String account, Target target, HttpAddress to, Permit place, Supplier<byte[]> event) {
+            FunctionKey function, Target target, HttpAddress to, Permit place, Supplier<byte[]> event) {
         CompletableFuture<Boolean> bodyFreed = new CompletableFuture<>();
         PushExchange exchange =
                 new PushExchange(AnswerMemory.MAX_ANSWER_BYTES, () -> memory.awaitTurn(target.url(), bodyFreed));
-        Invocation invocation = new Invocation(account, target, exchange, settings.maxDuration());
+        Invocation invocation = new Invocation(function.account(), target, exchange, settings.maxDuration());
         running.add(invocation);
         var unused = invocation.outcome().thenRun(() -> bodyFreed.complete(true));
         var unusedEnd = exchange.ended().thenAccept(response -> {
@@ -79,8 +82,9 @@ public class Invoker implements ServerState {
             place.close();
             invocation.outcome().complete(Outcomes.of(target, response, hasAnswered));
         });
+        CompletableFuture<Outcome> recorded = metrics.record(function, invocation.outcome());
         client.call(exchange, to.host(), settings.connectTimeout(), () -> request(to, "RequestResponse", event.get()));
-        return invocation.outcome().copy();
+        return recorded;
     }
 
     /**

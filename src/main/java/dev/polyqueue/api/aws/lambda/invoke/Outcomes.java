@@ -1,7 +1,6 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
 import dev.polyqueue.api.aws.lambda.invoke.Outcome.Kind;
-import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.push.PushResponse;
 import dev.polyqueue.platform.push.PushResponse.Ending;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +23,7 @@ final class Outcomes {
 
     /** @param hasAnswered whether the endpoint has ever answered a request */
     static Outcome of(Target target, PushResponse response, boolean hasAnswered) {
-        String url = HttpAddress.withoutPassword(target.url());
+        String url = Target.withoutSecrets(target.url());
         int status = response.status();
         if (response.ending() == Ending.NOT_CONNECTED) {
             return failure(Kind.NOT_REACHED, "cannot reach " + url + ": " + response.failure());

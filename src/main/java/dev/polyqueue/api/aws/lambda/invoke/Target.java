@@ -1,7 +1,10 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
+import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.platform.push.HttpAddress;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,30 @@ public record Target(String url, @Nullable Integer concurrency, Duration timeout
 
     /** The only path of the Runtime Interface Emulator, which crashes if requests overlap. */
     private static final String EMULATOR_PATH = "/functions/function/invocations";
+
+    private static final String HIDDEN = "****";
+    private static final Pattern USUAL_END = Pattern.compile("(/2015-03-31/functions/[\\w-]+)?/invocations$");
+
+    public static Target of(Endpoint endpoint) {
+        return new Target(
+                endpoint.url().toString(), endpoint.concurrency(), endpoint.timeout(), endpoint.allowEmptyAnswer());
+    }
+
+    /**
+     * The URL of a function as it may be logged or shown. The user, the password and any path but the usual one become
+     * {@code ****}, since they may be what authorizes a caller.
+     *
+     * @param url one that {@link HttpAddress#of} accepts
+     */
+    public static String withoutSecrets(String url) {
+        HttpAddress address = HttpAddress.of(url).orElseThrow();
+        String path = address.url().getRawPath();
+        Matcher usual = USUAL_END.matcher(path);
+        String end = usual.find() ? usual.group() : "";
+        return address.url().getScheme() + "://" + (address.hasUserInfo() ? HIDDEN + "@" : "") + address.host()
+                + (address.port() < 0 ? "" : ":" + address.port())
+                + (end.equals(path) ? "" : "/" + HIDDEN) + end;
+    }
 
     HttpAddress address() {
         return HttpAddress.of(url).orElseThrow().withDefaultPath("/");

@@ -5,8 +5,8 @@ import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
+import dev.polyqueue.api.aws.lambda.invoke.Target;
 import dev.polyqueue.api.aws.lambda.mapping.MappingService;
-import dev.polyqueue.platform.push.HttpAddress;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ class LambdaFunctionService {
         log.info(
                 "The code and the configuration of the function {} are ignored. Its events go to {}",
                 function.name(),
-                HttpAddress.withoutPassword(endpoint.url().toString()));
+                Target.withoutSecrets(endpoint.url().toString()));
         return FunctionConfiguration.of(function);
     }
 

@@ -63,14 +63,8 @@ final class Batch {
         return place == null && invocation == null;
     }
 
-    void askForPlace(String account, Endpoint endpoint) {
-        place = invoker.awaitPlace(
-                account,
-                new Target(
-                        endpoint.url().toString(),
-                        endpoint.concurrency(),
-                        endpoint.timeout(),
-                        endpoint.allowEmptyAnswer()));
+    void askForPlace(Endpoint endpoint) {
+        place = invoker.awaitPlace(endpoint.function(), Target.of(endpoint));
         var unused = place.thenRun(onChange);
     }
 

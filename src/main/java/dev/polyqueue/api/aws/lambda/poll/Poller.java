@@ -236,7 +236,7 @@ final class Poller {
 
     private void invoke(Batch batch) {
         if (batch.isIdle() && !isPaused()) {
-            batch.askForPlace(trigger.account(), trigger.endpoint());
+            batch.askForPlace(trigger.endpoint());
         }
         batch.invokeIfPlaced();
     }

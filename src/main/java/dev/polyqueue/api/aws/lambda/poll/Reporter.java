@@ -55,6 +55,10 @@ final class Reporter {
         if (!result.hasReachedFunction()) {
             warnTest(remember("keeps its messages and tries again each second", reason));
         }
+        MappingFailure earlier = latestFailure;
+        if (outcome == Outcome.Kind.SUCCESS && earlier != null) { // a partial failure is reported after this
+            latestFailure = new MappingFailure(earlier.reason(), earlier.time(), true);
+        }
     }
 
     void failed(Queue queue, List<Receipt> receipts, String reason, long visibleAt) {
@@ -85,7 +89,7 @@ final class Reporter {
     }
 
     private String remember(String consequence, String reason) {
-        latestFailure = new MappingFailure(reason, clock.now());
+        latestFailure = new MappingFailure(reason, clock.now(), false);
         String text = describe(mapping.get()) + " " + consequence + ": " + reason;
         if (System.nanoTime() - nextLogAt >= 0) {
             nextLogAt = System.nanoTime() + LOG_INTERVAL_NANOS;

@@ -225,8 +225,7 @@ class SnsPushSender implements PushSender {
                     "its escaped control characters alone exceed the limit of an event, which is " + MAX_EVENT_BYTES
                             + " bytes"));
         }
-        return functions.invoke(
-                push.topic().account(), endpoint, () -> notification(push).event(push.subscription()));
+        return functions.invoke(endpoint, () -> notification(push).event(push.subscription()));
     }
 
     private CompletableFuture<AttemptResult> discard(Push push, String reason) {

@@ -65,11 +65,9 @@ public class FunctionDelivery {
      *
      * @param event called on another thread, and may block
      */
-    public CompletableFuture<AttemptResult> invoke(String account, Endpoint endpoint, Supplier<byte[]> event) {
-        Target target = new Target(
-                endpoint.url().toString(), endpoint.concurrency(), endpoint.timeout(), endpoint.allowEmptyAnswer());
-        CompletableFuture<Place> place = invoker.awaitPlace(account, target);
-        waiting.put(place, account);
+    public CompletableFuture<AttemptResult> invoke(Endpoint endpoint, Supplier<byte[]> event) {
+        CompletableFuture<Place> place = invoker.awaitPlace(endpoint.function(), Target.of(endpoint));
+        waiting.put(place, endpoint.function().account());
         return place.whenComplete((granted, withdrawal) -> waiting.remove(place))
                 // A new server may need longer for the key that signs the event than an endpoint has to connect.
                 .thenCombine(keys.prepared(), (granted, prepared) -> granted)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.lambda.invoke.Outcome.Kind;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.platform.push.PushClient;
 import dev.polyqueue.platform.push.PushClients;
@@ -12,6 +13,7 @@ import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.FunctionEndpoint.Invocation;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -36,6 +38,7 @@ class InvokerTest {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Duration SHORT = Duration.ofMillis(500);
     private static final String ACCOUNT = "1";
+    private static final FunctionKey FUNCTION = new FunctionKey(ACCOUNT, "region", "handler");
     private static final String LARGE = "x".repeat(1 << 20);
 
     private final FunctionEndpoint endpoint = new FunctionEndpoint();
@@ -223,7 +226,8 @@ class InvokerTest {
     void theNameFunctionHasOnePlaceUnlessMoreAreDeclared(String name, Integer declared, int places) {
         Target target = new Target(endpoint.url(name), declared, LONG, false);
 
-        assertThat(IntStream.range(0, 10).mapToObj(account -> invoker.awaitPlace("" + account, target)))
+        assertThat(IntStream.range(0, 10)
+                        .mapToObj(account -> invoker.awaitPlace(new FunctionKey("" + account, "region", name), target)))
                 .filteredOn(CompletableFuture::isDone)
                 .hasSize(places);
     }
@@ -250,9 +254,9 @@ class InvokerTest {
     @Test
     void theLowerOfTwoLimitsHolds() {
         Target wide = new Target(endpoint.url("function"), 5, LONG, false);
-        Place first = invoker.awaitPlace(ACCOUNT, wide).join();
+        Place first = invoker.awaitPlace(FUNCTION, wide).join();
         CompletableFuture<Place> narrow = place();
-        CompletableFuture<Place> last = invoker.awaitPlace(ACCOUNT, wide);
+        CompletableFuture<Place> last = invoker.awaitPlace(FUNCTION, wide);
         assertThat(narrow).isNotDone();
 
         first.close();
@@ -313,10 +317,10 @@ class InvokerTest {
     void anEventThatIsNeverReadIsGivenUpAtTheTimeout() throws IOException {
         try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Target target = new Target("http://127.0.0.1:" + deaf.getLocalPort(), 1, SHORT, false);
-            Place place = invoker.awaitPlace(ACCOUNT, target).join();
+            Place place = invoker.awaitPlace(FUNCTION, target).join();
 
             assertThat(place.invoke(() -> new byte[32 << 20]).join().reason()).contains("Timeout");
-            await().until(invoker.awaitPlace(ACCOUNT, target)::isDone);
+            await().until(invoker.awaitPlace(FUNCTION, target)::isDone);
         }
     }
 
@@ -353,7 +357,7 @@ class InvokerTest {
     }
 
     private CompletableFuture<Place> place() {
-        return invoker.awaitPlace(ACCOUNT, target(endpoint.url("function"), LONG));
+        return invoker.awaitPlace(FUNCTION, target(endpoint.url("function"), LONG));
     }
 
     private Outcome outcomeOf(Answer answer) {
@@ -362,7 +366,7 @@ class InvokerTest {
     }
 
     private CompletableFuture<Outcome> invoke(Target target) {
-        return invoker.awaitPlace(ACCOUNT, target)
+        return invoker.awaitPlace(FUNCTION, target)
                 .thenCompose(place -> place.invoke(() -> "{}".getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -372,6 +376,9 @@ class InvokerTest {
 
     private Invoker invoker(Duration connectTimeout, Duration maxDuration) {
         return new Invoker(
-                client, new InvokeSettings(connectTimeout, maxDuration), new MemoryBudget(MemoryBudget.MIN_BYTES));
+                client,
+                new InvokeSettings(connectTimeout, maxDuration),
+                new MemoryBudget(MemoryBudget.MIN_BYTES),
+                new InvocationMetrics(new SimpleMeterRegistry()));
     }
 }
