@@ -16,6 +16,7 @@ const EVENTS = {
   received: ['Received', 'inFlight'],
   extended: ['Extended', 'inFlight'],
   released: ['Released', 'visible'],
+  invokeFailed: ['Function failed', 'dead'],
   deadLettered: ['Dead-lettered', 'dead'],
   redriven: ['Redriven', 'gone'],
   deleted: ['Deleted', 'done'],

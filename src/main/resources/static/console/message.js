@@ -163,7 +163,7 @@ function usedReceives(events, { number, consumerGroup, maxReceiveCount: max }) {
 const EVENTS = {
   published: 'Published', sent: 'Sent', deduplicated: 'Sent again and ignored', dropped: 'Selected by no filter', received: 'Received',
   extended: 'Hidden for longer', released: 'Released', deadLettered: 'Moved to the dead-letter queue', redriven: 'Returned by a redrive',
-  deleted: 'Deleted', expired: 'Expired', purged: 'Purged',
+  invokeFailed: 'Function failed', deleted: 'Deleted', expired: 'Expired', purged: 'Purged',
 };
 
 /** Formats a time, and adds the date if it differs from that of the previous time. */
@@ -174,7 +174,7 @@ function momentAfter(before, time) {
 }
 
 function history(events) {
-  return [h2('History'), ol({ class: 'history' }, events.map(({ number, type, time, client, queue, topic, visibleAt, deadLetterQueue, maxReceiveCount }, i) =>
+  return [h2('History'), ol({ class: 'history' }, events.map(({ number, type, time, client, queue, topic, visibleAt, deadLetterQueue, maxReceiveCount, reason }, i) =>
     li({ key: number, class: type },
       when(time, new Date(time).toLocaleTimeString()),
       span(EVENTS[type] ?? type,
@@ -182,5 +182,6 @@ function history(events) {
         maxReceiveCount && usedReceives(events, events[i]),
         (type === 'sent' || type === 'published') && ` to ${queue ?? topic}`,
         client && ` by ${client} `,
+        queue && reason && `: ${reason}`,
         visibleAt && (type === 'received' || type === 'extended') && small('until ', when(visibleAt, momentAfter(time, visibleAt)))))))];
 }

@@ -18,8 +18,8 @@ public final class AdminRoutes {
     static final RequestMatcher CONSOLE_PAGES = pathPattern("/console/**");
 
     public static final RequestMatcher TEST_TOOLS = new OrRequestMatcher(
-            pathPattern("/_polyqueue/{tool:accounts|clock|events|faults|report|requests|reset|snapshots}/**"),
-            pathPattern("/_polyqueue/queues/*/idle"));
+            pathPattern("/_polyqueue/{tool:accounts|clock|events|faults|report|requests|reset|snapshots|triggers}/**"),
+            pathPattern("/_polyqueue/queues/*/{tool:idle|triggers}"));
 
     /** The console's pages, and the requests that they make. */
     public static final RequestMatcher CONSOLE =

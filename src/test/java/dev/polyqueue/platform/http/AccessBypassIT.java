@@ -54,6 +54,7 @@ class AccessBypassIT {
             "POST /_polyqueue/reset?account=000000000000",
             "POST /_polyqueue/accounts",
             "DELETE /_polyqueue/accounts/default",
+            "DELETE /_polyqueue/triggers/1?account=000000000000",
             "POST /_polyqueue/clock/freeze?account=000000000000");
 
     @TempDir

@@ -79,7 +79,9 @@ final class MessageTexts {
     }
 
     private Object groupingKey(MessageCopy copy) {
-        return List.of(copy.source().identity(), copy.last().type(), copy.receives(), isHidden(copy));
+        // A message that a filter has deleted must not share a line with one that was processed.
+        boolean isFiltered = copy.last().type() == EventType.DELETED && copy.last().detail() != null;
+        return List.of(copy.source().identity(), copy.last().type(), copy.receives(), isHidden(copy), isFiltered);
     }
 
     /** Names the event's message, as in "Message 7 {"id": "42"}". */
@@ -133,6 +135,7 @@ final class MessageTexts {
         String received = "was received " + FailureTexts.count(copy.receives(), "time");
         String receivedAnd = copy.receives() == 0 ? "was " : received + " and ";
         String remaining = " for another " + FailureTexts.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
+        String inFlightOrVisible = isHidden(copy) ? "in flight in " + where + remaining : "visible again in " + where;
         String reason = reason(last);
         return switch (last.type()) {
             case SENT, DEDUPLICATED ->
@@ -142,14 +145,15 @@ final class MessageTexts {
             case RECEIVED, EXTENDED ->
                 copy.receives() == 0 && isHidden(copy)
                         ? "is hidden in " + where + remaining
-                        : receivedAnd + "never deleted; it is "
-                                + (isHidden(copy) ? "in flight in " + where + remaining : "visible again in " + where);
+                        : receivedAnd + "never deleted; it is " + inFlightOrVisible;
             case RELEASED -> receivedAnd + "released instead of deleted; it is visible again in " + where;
+            case INVOKE_FAILED ->
+                received + ", and its function failed" + reason + "; it is " + inFlightOrVisible;
             case DROPPED -> "went to no consumer group of " + where + ", because none is enabled and selects it";
             case DEAD_LETTERED ->
                 (copy.receives() == 0 ? "was" : received + ", never deleted, and") + " dead-lettered from " + where;
             case REDRIVEN -> "was moved out of " + where + " by a redrive";
-            case DELETED -> receivedAnd + "deleted from " + where;
+            case DELETED -> receivedAnd + "deleted from " + where + reason;
             case EXPIRED -> "has expired in " + where;
             case PURGED -> "was purged from " + where;
             case PUBLISHED ->

@@ -15,6 +15,8 @@ public enum EventType {
     EXTENDED("extended"),
     /** Made visible again by a consumer. */
     RELEASED("released"),
+    /** The function of an event source mapping has failed, or has reported the message as failed. */
+    INVOKE_FAILED("invokeFailed"),
     /** Moved to the dead-letter queue. */
     DEAD_LETTERED("deadLettered"),
     /** Moved out of a dead-letter queue. */
@@ -61,7 +63,7 @@ public enum EventType {
         return switch (this) {
             case DROPPED, DEAD_LETTERED, REDRIVEN, DELETED, EXPIRED, PURGED, PUSHED, PUSH_ABANDONED -> true;
             case SKIPPED, CONFIRMATION_FAILED -> true;
-            case SENT, DEDUPLICATED, RECEIVED, EXTENDED, RELEASED, PUBLISHED, PUSH_FAILED -> false;
+            case SENT, DEDUPLICATED, RECEIVED, EXTENDED, RELEASED, INVOKE_FAILED, PUBLISHED, PUSH_FAILED -> false;
         };
     }
 }

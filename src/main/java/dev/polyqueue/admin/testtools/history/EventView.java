@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number its position among all events and requests
  * @param type in a queue: {@code sent} (also for the arrival of a dead letter), {@code deduplicated}, {@code dropped},
- *     {@code received}, {@code extended}, {@code released}, {@code deadLettered}, {@code redriven}, {@code deleted},
- *     {@code expired} or {@code purged}. In a topic: {@code published}, {@code deduplicated}, {@code skipped} (one
- *     event for all subscriptions that did not select the message or are not confirmed), {@code pushed},
- *     {@code pushFailed}, {@code pushAbandoned} or {@code confirmationFailed}
+ *     {@code received}, {@code extended}, {@code released}, {@code invokeFailed} (a Lambda function has failed),
+ *     {@code deadLettered}, {@code redriven}, {@code deleted}, {@code expired} or {@code purged}. In a topic:
+ *     {@code published}, {@code deduplicated}, {@code skipped} (one event for all subscriptions that did not select the
+ *     message or are not confirmed), {@code pushed}, {@code pushFailed}, {@code pushAbandoned} or
+ *     {@code confirmationFailed}
  * @param time by the account's clock
  * @param api the API of the queue or topic: {@code SQS}, {@code SNS}, {@code OCI} or {@code MNS}
  * @param queue the queue's name; absent in topic events. An OCI dead-letter queue has its source queue's name followed
@@ -46,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  * @param maxReceiveCount the number of receives after which its queue moves a message to the dead-letter queue; only
  *     in {@code deadLettered}
  * @param attempt the number of this push attempt, starting at 1
- * @param reason why the push failed, why nothing was sent, or why subscriptions were skipped (for at most ten of them)
+ * @param reason why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most
+ *     ten of them), or why a message was deleted without an invocation
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EventView(
@@ -113,7 +115,7 @@ public record EventView(
                 attributes(message),
                 event.visibleAt() == 0 ? null : Instant.ofEpochMilli(event.visibleAt()),
                 inTopic ? null : attempts,
-                source instanceof InQueue ? event.detail() : null,
+                event.type() == EventType.RECEIVED ? event.detail() : null,
                 source instanceof InQueue in && event.type() == EventType.DEAD_LETTERED
                         ? names.deadLetterQueue(in)
                         : null,

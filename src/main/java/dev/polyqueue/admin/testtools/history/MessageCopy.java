@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  */
 public record MessageCopy(EventSource source, long arrival, MessageEvent last, int receives) {
 
+    private static final Set<EventType> HIDING =
+            Set.of(EventType.RECEIVED, EventType.EXTENDED, EventType.INVOKE_FAILED);
+
     /** Returns the current state of every copy of the messages that the events refer to. */
     public static List<MessageCopy> of(List<MessageEvent> events) {
         return events.stream()
@@ -43,6 +46,6 @@ public record MessageCopy(EventSource source, long arrival, MessageEvent last, i
 
     /** @param now the account's time, in epoch milliseconds */
     public boolean isInFlight(long now) {
-        return (last.type() == EventType.RECEIVED || last.type() == EventType.EXTENDED) && last.visibleAt() > now;
+        return HIDING.contains(last.type()) && last.visibleAt() > now;
     }
 }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param time epoch milliseconds of the account's clock
  * @param visibleAt when the message becomes visible, in epoch milliseconds; 0 if not applicable
  * @param attempts the receive count, or the number of push attempts
- * @param detail the receiving client's address, the reason for a failed push, or a skipped message's tag; otherwise
- *     null
+ * @param detail the receiving client's address, the reason for a failed push or invocation or for a deletion by a
+ *     filter, or a skipped message's tag; otherwise null
  */
 public record MessageEvent(
         long number,

@@ -162,10 +162,10 @@ public final class SourceNames {
                 || text.startsWith("arn:") && text.endsWith(":" + subscription.name());
     }
 
-    /** Why the event's subscriptions did not get the message; null if they did, or if the reason is unknown. */
+    /** Why the event's subscriptions or function did not get or process the message; null if they did, or if unknown. */
     public @Nullable String reason(MessageEvent event) {
         if (!(event.source() instanceof InTopic in)) {
-            return event.source() instanceof ToPhone ? event.detail() : null;
+            return event.type() == EventType.RECEIVED ? null : event.detail();
         }
         if (event.type() != EventType.SKIPPED) {
             return event.detail();
