@@ -13,6 +13,7 @@ tags:
   - {name: Events, description: Wait for what happens to messages}
   - {name: Requests, description: Wait for what clients do}
   - {name: Faults, description: Make requests fail}
+  - {name: Triggers, description: Let a queue invoke a Lambda handler of the test}
   - {name: Clock, description: Let time pass}
   - {name: Accounts, description: Get an account of your own and start again from a known state}
 
@@ -101,6 +102,21 @@ operations:
   removeFaults: {}
   removeFault:
     parameters: {id: {example: '1'}}
+  attachTrigger:
+    parameters: {queue: {example: triggering}}
+    examples:
+      handler: {value: {endpoint: 'http://127.0.0.1:8080/invocations'}}
+      partialFailuresAndAFilter:
+        value:
+          endpoint: http://127.0.0.1:8080/invocations
+          concurrency: 1
+          BatchSize: 5
+          FunctionResponseTypes: [ReportBatchItemFailures]
+          FilterCriteria: {Filters: [{Pattern: {body: {kind: [order]}}}]}
+      refusedWithoutEndpoint: {value: {BatchSize: 5}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  removeTrigger:
+    parameters: {id: {example: 6a1d0c52-0000-4000-8000-000000000000}}
   getClock:
     parameters: {account: {example: '100000000001'}}
   resetClock:

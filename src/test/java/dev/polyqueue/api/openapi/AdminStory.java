@@ -2,10 +2,16 @@ package dev.polyqueue.api.openapi;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.FunctionEndpoint;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Prepares queues to look at. */
 final class AdminStory extends Story {
+
+    /** Stays open, because a story has no end. */
+    private static final Supplier<FunctionEndpoint> HANDLER = SingletonSupplier.of(FunctionEndpoint::new);
 
     private final Caller caller;
 
@@ -40,6 +46,10 @@ final class AdminStory extends Story {
                         UnaryOperator.identity());
             case "advanceUntilDeadLettered" -> deadLetter("retried");
             case "awaitIdle" -> send("CreateQueue", "empty");
+            case "attachTrigger" -> {
+                send("CreateQueue", "triggering");
+                know("http://127.0.0.1:8080/invocations", HANDLER.get().url());
+            }
             case "restoreSnapshot" -> {
                 Operation keep = find(ApiDocument.TEST_TOOLS, "keepSnapshot");
                 caller.send(keep, keep.examples().get(0), text -> text);
@@ -63,6 +73,9 @@ final class AdminStory extends Story {
                     know("name-of-a-group", group.at("/name").stringValue());
                 }
             });
+        }
+        if (operation.id().equals("attachTrigger")) {
+            know("6a1d0c52-0000-4000-8000-000000000000", answer.json().at("/id").stringValue());
         }
         if (operation.id().equals("addFault")) {
             know("4711", answer.json().at("/id").stringValue());

@@ -125,7 +125,7 @@ final class EventExplanation {
     }
 
     private static MessageCopy copyOf(MessageEvent skipped) {
-        return new MessageCopy(skipped.source(), skipped.number(), skipped, 0);
+        return MessageCopy.first(skipped.source(), skipped);
     }
 
     private boolean feedsQueue(Topic topic, Subscription subscription) {

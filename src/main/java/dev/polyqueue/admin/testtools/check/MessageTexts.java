@@ -47,8 +47,15 @@ final class MessageTexts {
                 .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
                         + (same.size() == 1
                                 ? "."
-                                : " (likewise " + FailureTexts.count(same.size() - 1, "other") + ")."))
+                                : " (likewise " + FailureTexts.count(same.size() - 1, "other") + ").")
+                        + failure(same.get(0)))
                 .collect(Collectors.joining("", "", envelopeHint(alike.values())));
+    }
+
+    /** Quotes the latest failure of a function for the message, as a sentence; empty if there was none. */
+    private static String failure(MessageCopy copy) {
+        MessageEvent failure = copy.failure();
+        return failure == null ? "" : " Its latest failed invocation: " + failure.detail();
     }
 
     /** A consumer that does not expect an envelope finds none of its fields, and often fails far from the cause. */
@@ -81,7 +88,7 @@ final class MessageTexts {
     private Object groupingKey(MessageCopy copy) {
         // A message that a filter has deleted must not share a line with one that was processed.
         boolean isFiltered = copy.last().type() == EventType.DELETED && copy.last().detail() != null;
-        return List.of(copy.source().identity(), copy.last().type(), copy.receives(), isHidden(copy), isFiltered);
+        return List.of(copy.source().identity(), copy.last().type(), copy.receives(), isHidden(copy), isFiltered, failure(copy));
     }
 
     /** Names the event's message, as in "Message 7 {"id": "42"}". */
@@ -135,7 +142,6 @@ final class MessageTexts {
         String received = "was received " + FailureTexts.count(copy.receives(), "time");
         String receivedAnd = copy.receives() == 0 ? "was " : received + " and ";
         String remaining = " for another " + FailureTexts.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
-        String inFlightOrVisible = isHidden(copy) ? "in flight in " + where + remaining : "visible again in " + where;
         String reason = reason(last);
         return switch (last.type()) {
             case SENT, DEDUPLICATED ->
@@ -145,10 +151,10 @@ final class MessageTexts {
             case RECEIVED, EXTENDED ->
                 copy.receives() == 0 && isHidden(copy)
                         ? "is hidden in " + where + remaining
-                        : receivedAnd + "never deleted; it is " + inFlightOrVisible;
+                        : receivedAnd + "never deleted; it is "
+                                + (isHidden(copy) ? "in flight in " + where + remaining : "visible again in " + where);
             case RELEASED -> receivedAnd + "released instead of deleted; it is visible again in " + where;
-            case INVOKE_FAILED ->
-                received + ", and its function failed" + reason + "; it is " + inFlightOrVisible;
+            case INVOKE_FAILED -> "was not processed in " + where;
             case DROPPED -> "went to no consumer group of " + where + ", because none is enabled and selects it";
             case DEAD_LETTERED ->
                 (copy.receives() == 0 ? "was" : received + ", never deleted, and") + " dead-lettered from " + where;

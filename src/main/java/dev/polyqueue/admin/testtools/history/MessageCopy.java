@@ -4,18 +4,31 @@ import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a message in one consumer group of a queue, or for one subscription of a topic.
  *
  * @param arrival the number of its first event there
- * @param last its latest event there
+ * @param last its latest event there, other than {@code invokeFailed}, which changes no state
  * @param receives its receive count there
+ * @param failure its latest {@code invokeFailed} event there, if any
  */
-public record MessageCopy(EventSource source, long arrival, MessageEvent last, int receives) {
+public record MessageCopy(
+        EventSource source, long arrival, MessageEvent last, int receives, @Nullable MessageEvent failure) {
 
-    private static final Set<EventType> HIDING =
-            Set.of(EventType.RECEIVED, EventType.EXTENDED, EventType.INVOKE_FAILED);
+    /** The state after a message's first event in a source. */
+    public static MessageCopy first(EventSource source, MessageEvent event) {
+        return new MessageCopy(source, event.number(), event, 0, null).after(source, event);
+    }
+
+    /** @param current the source as the event knows it */
+    MessageCopy after(EventSource current, MessageEvent event) {
+        return event.type() == EventType.INVOKE_FAILED
+                ? new MessageCopy(current, arrival, last, receives, event)
+                : new MessageCopy(
+                        current, arrival, event, receives + (event.type() == EventType.RECEIVED ? 1 : 0), failure);
+    }
 
     /** Returns the current state of every copy of the messages that the events refer to. */
     public static List<MessageCopy> of(List<MessageEvent> events) {
@@ -46,6 +59,6 @@ public record MessageCopy(EventSource source, long arrival, MessageEvent last, i
 
     /** @param now the account's time, in epoch milliseconds */
     public boolean isInFlight(long now) {
-        return HIDING.contains(last.type()) && last.visibleAt() > now;
+        return (last.type() == EventType.RECEIVED || last.type() == EventType.EXTENDED) && last.visibleAt() > now;
     }
 }

@@ -74,11 +74,10 @@ public final class TracedMessage {
         for (MessageEvent event : events) {
             if (event.type() != EventType.DEDUPLICATED && event.type() != EventType.SKIPPED) {
                 for (EventSource source : event.source().split()) {
-                    MessageCopy before = copies.get(source.identity());
-                    int receives =
-                            (before == null ? 0 : before.receives()) + (event.type() == EventType.RECEIVED ? 1 : 0);
-                    long arrival = before == null ? event.number() : before.arrival();
-                    copies.put(source.identity(), new MessageCopy(source, arrival, event, receives));
+                    copies.compute(
+                            source.identity(),
+                            (identity, before) ->
+                                    before == null ? MessageCopy.first(source, event) : before.after(source, event));
                 }
             }
         }

@@ -1,0 +1,111 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.trigger.AttachedTriggers;
+import dev.polyqueue.admin.testtools.trigger.TriggerRequest;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.http.Problem;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Attaches the handlers of tests to queues. */
+@Tag(name = "Triggers")
+@RestController
+@ConditionalOnTestTools
+@RequestMapping(TestToolsPaths.BASE)
+class TriggersController {
+
+    private final SourceFinder finder;
+    private final AttachedTriggers triggers;
+
+    TriggersController(SourceFinder finder, AttachedTriggers triggers) {
+        this.finder = finder;
+        this.triggers = triggers;
+    }
+
+    /**
+     * @param id the UUID of the event source mapping
+     * @param functionName a name that the server has made up
+     */
+    record AttachedTrigger(UUID id, String functionName, String functionArn) {}
+
+    /**
+     * Lets an SQS queue trigger a handler. The server polls the queue as Lambda does, and posts each event to the
+     * endpoint as a request of Lambda's Invoke API. First it posts {@code {}} with the header
+     * {@code X-Amz-Invocation-Type: DryRun}, which the endpoint must answer with 204. The trigger lasts until it is
+     * removed, until the account is reset, or until an event has not reached the endpoint for 3 seconds.
+     *
+     * @param name name of the queue, as for events
+     * @param region region of the queue, if there are several with that name
+     */
+    @PostMapping("/queues/{queue}/triggers")
+    @ResponseStatus(HttpStatus.CREATED)
+    @ApiResponse(
+            responseCode = "201",
+            description = "The queue triggers the handler",
+            content = @Content(schema = @Schema(implementation = AttachedTrigger.class)))
+    @ApiResponse(
+            responseCode = "409",
+            description = "There is no such queue, or the endpoint has not answered the dry run with 204",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
+                            schema = @Schema(implementation = Problem.class)))
+    CompletableFuture<AttachedTrigger> attachTrigger(
+            TestAccounts accounts,
+            @PathVariable("queue") String name,
+            @RequestParam(required = false) @Nullable String region,
+            @RequestBody @Valid TriggerRequest request) {
+        return finder.require(accounts.names(), SourceFilter.ofQueue(name, null, region), 409)
+                .thenCompose(sources -> triggers.attach(sqsQueue(sources, name), request))
+                .thenApply(mapping -> new AttachedTrigger(
+                        mapping.id(),
+                        mapping.function().name(),
+                        FunctionArn.of(mapping.function()).toArn()));
+    }
+
+    private static QueueKey sqsQueue(List<EventSource> sources, String name) {
+        return sources.stream()
+                .map(source -> ((InQueue) source).queue().key())
+                .filter(queue -> queue.provider() == Provider.AWS)
+                .findFirst()
+                .orElseThrow(() ->
+                        new InvalidRequestException(name + " is no queue of SQS, so it cannot trigger a function"));
+    }
+
+    /**
+     * Removes a trigger, if it still exists. Afterwards it receives nothing more, and the messages that were waiting for
+     * an invocation are visible again. Running invocations are not waited for, and their outcomes still count.
+     *
+     * @param id the ID that attaching it has returned
+     */
+    @DeleteMapping("/triggers/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    CompletableFuture<Void> removeTrigger(TestAccounts accounts, @PathVariable String id) {
+        return triggers.detach(id);
+    }
+}
