@@ -26,9 +26,6 @@ public final class AccountTime {
 
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
-    /** The longest that {@link #advance} waits for endpoints, each time. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(20);
-
     private final Clocks clocks;
     private final AccountService accounts;
     private final AccountClockService savedClocks;
@@ -36,11 +33,16 @@ public final class AccountTime {
     private final MessageService messages;
     private final Dispatcher pushes;
     private final Receivers receivers;
+    private final ServerConsumers consumers;
+    private final Duration maxWait;
     private final Executor executor;
     /** The latest call for each account, which the next one waits for. */
     private final Map<String, CompletableFuture<?>> latest = new ConcurrentHashMap<>();
 
-    /** @param executor runs the blocking database calls */
+    /**
+     * @param maxWait the longest wait for endpoints, each time
+     * @param executor runs the blocking database calls
+     */
     public AccountTime(
             Clocks clocks,
             AccountService accounts,
@@ -49,6 +51,8 @@ public final class AccountTime {
             MessageService messages,
             Dispatcher pushes,
             Receivers receivers,
+            ServerConsumers consumers,
+            Duration maxWait,
             Executor executor) {
         this.clocks = clocks;
         this.accounts = accounts;
@@ -57,16 +61,22 @@ public final class AccountTime {
         this.messages = messages;
         this.pushes = pushes;
         this.receivers = receivers;
+        this.consumers = consumers;
+        this.maxWait = maxWait;
         this.executor = executor;
     }
 
     /**
      * Moves an account's clock forward. Completes when everything that was due by the new time has happened: pushes
      * were attempted at their due times, MNS dead letters were moved, expired messages were removed, and waiting
-     * receivers got the messages that became visible.
+     * receivers got the messages that became visible. It waits for the invocations of functions, both for those that are running and for those that it causes.
      */
     public CompletableFuture<Due> advance(String account, Duration by) {
-        return runSerially(account, () -> advanceNow(account, by.toMillis()));
+        return runSerially(
+                account,
+                () -> consumers
+                        .awaitIdle(account, maxWait)
+                        .thenComposeAsync(idle -> advanceNow(account, by.toMillis()), executor));
     }
 
     /** Freezes an account's clock. */
@@ -96,7 +106,15 @@ public final class AccountTime {
         return runSerially(
                 account,
                 () -> receivers.whilePaused(
-                        Set.of(account), () -> READY.thenComposeAsync(paused -> setBack(account), executor)));
+                        Set.of(account),
+                        () -> releaseHeldMessages(account).thenComposeAsync(released -> setBack(account), executor)));
+    }
+
+    /** The receipts and windows of the server's own consumers would not survive the change of the clock. */
+    private CompletableFuture<?> releaseHeldMessages(String account) {
+        return clocks.times().own().containsKey(account)
+                ? consumers.awaitIdle(account, maxWait).thenCompose(idle -> consumers.restart(Set.of(account)))
+                : READY;
     }
 
     private CompletableFuture<Void> setBack(String account) {
@@ -137,7 +155,9 @@ public final class AccountTime {
         long until = now + millis;
         Due due = accounts.due(account, now, until);
         savedClocks.save(account, until); // first, so that no stored time is ahead of the saved clock
-        return pushes.fastForward(account, until, MAX_WAIT, executor)
+        return consumers
+                .keepHidden(account, until, maxWait)
+                .thenComposeAsync(hidden -> pushes.fastForward(account, until, maxWait, executor), executor)
                 .thenComposeAsync(
                         pushed -> {
                             clocks.skipTo(account, until);
@@ -153,7 +173,8 @@ public final class AccountTime {
                         },
                         executor)
                 .thenCompose(advanced -> receivers.serve(account))
-                .thenApply(served -> due);
+                .thenCompose(served -> consumers.awaitIdle(account, maxWait))
+                .thenApply(idle -> due);
     }
 
     private CompletableFuture<Void> moveDueDeadLetters(String account) {

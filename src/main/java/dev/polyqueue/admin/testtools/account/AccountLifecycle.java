@@ -11,6 +11,7 @@ import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
+import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -35,6 +36,7 @@ final class AccountLifecycle {
     private final AccountTime time;
     private final QuietAccounts quiet;
     private final Receivers receivers;
+    private final ServerConsumers consumers;
     private final Faults faults;
     private final ApiNames apis;
     private final Invoker invoker;
@@ -50,6 +52,7 @@ final class AccountLifecycle {
             AccountTime time,
             QuietAccounts quiet,
             Receivers receivers,
+            ServerConsumers consumers,
             Faults faults,
             ApiNames apis,
             Invoker invoker,
@@ -62,6 +65,7 @@ final class AccountLifecycle {
         this.time = time;
         this.quiet = quiet;
         this.receivers = receivers;
+        this.consumers = consumers;
         this.faults = faults;
         this.apis = apis;
         this.invoker = invoker;
@@ -101,7 +105,8 @@ final class AccountLifecycle {
             faults.reset(accounts); // first, so that consumers can delete their messages
             return run(() -> accounts.forEach(store::discardPushes))
                     .thenRun(() -> topicInvocations.withdraw(accounts))
-                    .thenCompose(discarded -> quiet.awaitNothingInFlight(accounts, wait))
+                    .thenCompose(discarded -> consumers.restart(accounts))
+                    .thenCompose(released -> quiet.awaitNothingInFlight(accounts, wait))
                     .thenCompose(inFlight -> resetAndRemove(accounts, () -> accounts.forEach(store::purge))
                             .thenApply(done -> inFlight));
         });
@@ -109,10 +114,13 @@ final class AccountLifecycle {
 
     /** Deletes everything in the accounts. Queues that the server's queue files declare in them are created again. */
     CompletableFuture<Void> delete(TestAccounts accounts) {
-        return resetAndRemove(accounts.names(), () -> {
-            accounts.names().forEach(store::delete);
+        Set<String> names = accounts.names();
+        Runnable remove = () -> {
+            names.forEach(store::delete);
             queues.forget(accounts);
-        });
+        };
+        return receivers.whilePaused(
+                names, () -> consumers.restart(names).thenCompose(released -> resetAndRemove(names, remove)));
     }
 
     /**

@@ -86,7 +86,7 @@ class ClockController {
     /**
      * Moves the clock forward. Responds once everything that was due by the new time has happened: delayed and
      * in-flight messages have become visible and reached waiting receivers, expired messages are gone, and topic pushes
-     * were attempted at their due times.
+     * were attempted at their due times. It waits for the running invocations of functions before it moves the clock, and for those that it causes afterwards, each time for 20 seconds at most.
      */
     @PostMapping("/advance")
     CompletableFuture<Advanced> advanceClock(TestAccounts accounts, @RequestBody @Valid Advance request) {

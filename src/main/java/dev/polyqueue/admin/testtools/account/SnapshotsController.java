@@ -6,7 +6,9 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.testtools.AccountService;
+import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.engine.testtools.Snapshot;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -41,6 +43,8 @@ class SnapshotsController implements AccountState {
 
     private final AccountService accounts;
     private final FunctionRegistry functions;
+    private final Receivers receivers;
+    private final ServerConsumers consumers;
     private final History history;
     private final Executor executor;
     /** For each snapshot that this server has taken, the number of the last event before it. */
@@ -48,9 +52,16 @@ class SnapshotsController implements AccountState {
 
     /** @param accountExecutor runs the blocking database calls */
     SnapshotsController(
-            AccountService accounts, FunctionRegistry functions, History history, Executor accountExecutor) {
+            AccountService accounts,
+            FunctionRegistry functions,
+            Receivers receivers,
+            ServerConsumers consumers,
+            History history,
+            Executor accountExecutor) {
         this.accounts = accounts;
         this.functions = functions;
+        this.receivers = receivers;
+        this.consumers = consumers;
         this.history = history;
         this.executor = accountExecutor;
     }
@@ -114,19 +125,22 @@ class SnapshotsController implements AccountState {
      */
     @PostMapping("/{name}/restore")
     CompletableFuture<Snapshot> restoreSnapshot(TestAccounts owners, @PathVariable String name) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    List<Snapshot> restored = new ArrayList<>();
-                    for (String account : owners.names()) {
-                        accounts.restore(account, name).ifPresent(snapshot -> {
-                            restored.add(snapshot);
-                            history.returnTo(lastEvents.getOrDefault(new Key(account, name), 0L), account);
-                        });
-                    }
-                    functions.refresh();
-                    return restored.stream().reduce(SnapshotsController::sum).orElseThrow(() -> missing(owners, name));
-                },
-                executor);
+        // Receives are paused, or their events might be discarded with those since the snapshot.
+        return receivers.whilePaused(
+                owners.names(), () -> CompletableFuture.supplyAsync(() -> restore(owners, name), executor));
+    }
+
+    private Snapshot restore(TestAccounts owners, String name) {
+        List<Snapshot> restored = new ArrayList<>();
+        for (String account : owners.names()) {
+            accounts.restore(account, name).ifPresent(snapshot -> {
+                restored.add(snapshot);
+                var unused = consumers.restart(Set.of(account)); // their messages are gone, so none is released
+                history.returnTo(lastEvents.getOrDefault(new Key(account, name), 0L), account);
+            });
+        }
+        functions.refresh();
+        return restored.stream().reduce(SnapshotsController::sum).orElseThrow(() -> missing(owners, name));
     }
 
     private InvalidRequestException missing(TestAccounts owners, String name) {

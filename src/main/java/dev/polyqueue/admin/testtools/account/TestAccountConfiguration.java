@@ -9,9 +9,11 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.AccountClockService;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
+import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.platform.http.BeforeWebServer;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -25,6 +27,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnTestTools
 class TestAccountConfiguration {
+
+    private static final Duration MAX_WAIT_FOR_ENDPOINTS = Duration.ofSeconds(20);
 
     @Bean
     WebMvcConfigurer testAccountsWebMvc(ApiNames apis, UnusedAccounts unused) {
@@ -46,8 +50,19 @@ class TestAccountConfiguration {
             MessageService messages,
             Dispatcher pushes,
             Receivers receivers,
+            ServerConsumers consumers,
             ExecutorService accountExecutor) {
-        return new AccountTime(clocks, accounts, savedClocks, queues, messages, pushes, receivers, accountExecutor);
+        return new AccountTime(
+                clocks,
+                accounts,
+                savedClocks,
+                queues,
+                messages,
+                pushes,
+                receivers,
+                consumers,
+                MAX_WAIT_FOR_ENDPOINTS,
+                accountExecutor);
     }
 
     @Bean

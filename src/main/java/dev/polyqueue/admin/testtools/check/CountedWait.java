@@ -36,6 +36,7 @@ final class CountedWait {
     private final QuietAccounts quiet;
     private final History history;
     private final RequestJournal journal;
+    private final MappedQueues mapped;
     private final QueueService queues;
     private final TopicService topics;
     private final MessageTexts texts;
@@ -47,6 +48,7 @@ final class CountedWait {
             QuietAccounts quiet,
             History history,
             RequestJournal journal,
+            MappedQueues mapped,
             QueueService queues,
             TopicService topics,
             MessageTexts texts,
@@ -56,6 +58,7 @@ final class CountedWait {
         this.quiet = quiet;
         this.history = history;
         this.journal = journal;
+        this.mapped = mapped;
         this.queues = queues;
         this.topics = topics;
         this.texts = texts;
@@ -122,17 +125,22 @@ final class CountedWait {
 
         CompletableFuture<Optional<UnfinishedWork>> findUnfinishedWork() {
             // Read before settling: a consumer that starts at the end of it still needs time for its messages.
-            boolean wasPolled = journal.hasReceived(accounts);
+            boolean wasPolled = isPolled();
             return settle().thenCompose(
-                            outcome -> wasPolled || !hasSentMessage() ? findStuck(outcome) : awaitConsumer());
+                            outcome -> wasPolled || !hasEvent(EventType.SENT) ? findStuck(outcome) : awaitConsumer());
         }
 
-        private boolean hasSentMessage() {
-            return history.sinceReset(accounts).stream().anyMatch(event -> event.type() == EventType.SENT);
+        /** Only the history knows of a mapping that has been removed. */
+        private boolean isPolled() {
+            return journal.hasReceived(accounts) || !mapped.in(accounts).isEmpty() || hasEvent(EventType.RECEIVED);
+        }
+
+        private boolean hasEvent(EventType type) {
+            return history.sinceReset(accounts).stream().anyMatch(event -> event.type() == type);
         }
 
         private CompletableFuture<Optional<UnfinishedWork>> awaitConsumer() {
-            return waits.until(accounts, expected.patience(), () -> journal.hasReceived(accounts) || hasFailed())
+            return waits.until(accounts, expected.patience(), () -> isPolled() || hasFailed())
                     .thenCompose(isPolled -> isPolled
                             ? settle().thenCompose(this::findStuck)
                             : completedFuture(Optional.of(UnfinishedWork.notPolled(

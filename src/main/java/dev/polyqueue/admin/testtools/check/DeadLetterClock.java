@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.ObjectUtils;
 import org.springframework.stereotype.Service;
 
 /** Advances the clock of an account one delivery at a time, until a message is dead-lettered. */
@@ -28,6 +29,7 @@ class DeadLetterClock {
 
     private final History history;
     private final SourceFinder finder;
+    private final MappedQueues mapped;
     private final Waits waits;
     private final Clocks clocks;
     private final AccountTime time;
@@ -38,9 +40,16 @@ class DeadLetterClock {
             Caffeine.newBuilder().maximumSize(10_000).<Long, Boolean>build().asMap());
 
     DeadLetterClock(
-            History history, SourceFinder finder, Waits waits, Clocks clocks, AccountTime time, MessageTexts texts) {
+            History history,
+            SourceFinder finder,
+            MappedQueues mapped,
+            Waits waits,
+            Clocks clocks,
+            AccountTime time,
+            MessageTexts texts) {
         this.history = history;
         this.finder = finder;
+        this.mapped = mapped;
         this.waits = waits;
         this.clocks = clocks;
         this.time = time;
@@ -52,7 +61,8 @@ class DeadLetterClock {
      * {@link CheckFailedException}.
      *
      * @param maxWait how long to wait for the queue to exist, and for each delivery
-     * @param processingTime how long a consumer gets to delete a message
+     * @param processingTime how long a consumer gets to delete a message. A function gets the longer of the two times,
+     *     and is waited for only until its outcome is known
      */
     CompletableFuture<MessageCopy> advance(
             Set<String> accounts, SourceFilter filter, Duration maxWait, Duration processingTime) {
@@ -184,15 +194,43 @@ class DeadLetterClock {
             }
             handled = latestDelivery();
             int receives = receives();
-            return waits.until(accounts, processingTime, () -> {
-                        read();
-                        return deadLetter().isPresent() || inFlight().findAny().isEmpty();
-                    })
-                    .thenCompose(settled -> settled || receives() > receives // a newer delivery gets its own processing
-                            // time
+            return (mapped.of(sources).isEmpty() ? awaitConsumer() : awaitFunction())
+                    .thenCompose(settled -> settled || receives() > receives // a newer delivery gets its own time
                             ? CompletableFuture.completedFuture(null)
                             : endVisibilityTimeouts())
                     .thenCompose(advanced -> nextDelivery());
+        }
+
+        /** Whether the clock need not move. */
+        private boolean isSettled() {
+            read();
+            return deadLetter().isPresent() || inFlight().findAny().isEmpty();
+        }
+
+        private CompletableFuture<Boolean> awaitConsumer() {
+            return waits.until(accounts, processingTime, this::isSettled);
+        }
+
+        /** Fails without an outcome, because the messages would stay hidden however far the clock moved. */
+        private CompletableFuture<Boolean> awaitFunction() {
+            Duration patience = ObjectUtils.max(maxWait, processingTime);
+            return waits.untilQueried(
+                            accounts,
+                            patience,
+                            () -> mapped.awaitIdle(accounts, patience)
+                                    .thenApply(idle -> idle
+                                            && MappedQueues.notReached(mapped.of(sources))
+                                                    .isEmpty()))
+                    .thenApply(hasOutcome -> {
+                        boolean settled = isSettled();
+                        if (!hasOutcome && !settled) {
+                            throw CheckFailedException.timeout(
+                                    expectation() + "a function has not answered" + FailureTexts.within(patience) + ":"
+                                            + texts.states(pending().toList()),
+                                    accounts);
+                        }
+                        return settled;
+                    });
         }
 
         private int receives() {

@@ -45,7 +45,7 @@ class DeadLetterClockController {
      * @param consumerGroup the only consumer group to watch
      * @param maxWait the longest time to wait for each delivery; {@code 10s} by default
      * @param processingTime how long the consumer gets to delete the message, in real time; {@code 1500ms} by default,
-     *     because frameworks collect deletions for up to a second
+     *     because frameworks collect deletions for up to a second. If the queue triggers a function, its outcome is awaited instead, for the longer of the two times
      */
     record UntilDeadLettered(
             @NotNull(message = "is required, as in \\{\"queue\": \"orders\"\\}")

@@ -40,6 +40,7 @@ class FaultChecks {
     private final Waits waits;
     private final CountedWait countedWait;
     private final SourceFinder finder;
+    private final MappedQueues mapped;
     private final Executor executor;
 
     FaultChecks(
@@ -48,12 +49,14 @@ class FaultChecks {
             Waits waits,
             CountedWait countedWait,
             SourceFinder finder,
+            MappedQueues mapped,
             Executor testToolsExecutor) {
         this.faults = faults;
         this.journal = journal;
         this.waits = waits;
         this.countedWait = countedWait;
         this.finder = finder;
+        this.mapped = mapped;
         this.executor = testToolsExecutor;
     }
 
@@ -146,9 +149,18 @@ class FaultChecks {
                                             && requests.stream()
                                                     .noneMatch(each -> fault.matchesTarget(each.queue(), each.topic()))
                                     ? String.valueOf(unknown.getMessage())
-                                    : reason(accounts, fault, requests);
+                                    : reason(accounts, fault, requests) + mappingHint(accounts, fault);
                         },
                         executor);
+    }
+
+    private String mappingHint(Set<String> accounts, Fault fault) {
+        boolean isMapped = mapped.in(accounts).stream()
+                .anyMatch(active -> fault.matchesTarget(active.mapping().queue().name(), null));
+        return isMapped && !fault.isOver()
+                ? " A trigger makes no requests. Only duplicate and reorder hit it, in a queue that is not FIFO, and"
+                        + " reorder needs two messages."
+                : "";
     }
 
     private static String reason(Set<String> accounts, Fault fault, List<RequestView> requests) {

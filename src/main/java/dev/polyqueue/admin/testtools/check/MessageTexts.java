@@ -45,9 +45,7 @@ final class MessageTexts {
         return alike.values().stream()
                 .limit(MAX_LINES)
                 .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
-                        + (same.size() == 1
-                                ? "."
-                                : " (likewise " + FailureTexts.count(same.size() - 1, "other") + ").")
+                        + (same.size() == 1 ? "." : " (likewise " + FailureTexts.count(same.size() - 1, "other") + ").")
                         + failure(same.get(0)))
                 .collect(Collectors.joining("", "", envelopeHint(alike.values())));
     }
@@ -87,8 +85,15 @@ final class MessageTexts {
 
     private Object groupingKey(MessageCopy copy) {
         // A message that a filter has deleted must not share a line with one that was processed.
-        boolean isFiltered = copy.last().type() == EventType.DELETED && copy.last().detail() != null;
-        return List.of(copy.source().identity(), copy.last().type(), copy.receives(), isHidden(copy), isFiltered, failure(copy));
+        boolean isFiltered =
+                copy.last().type() == EventType.DELETED && copy.last().detail() != null;
+        return List.of(
+                copy.source().identity(),
+                copy.last().type(),
+                copy.receives(),
+                isHidden(copy),
+                isFiltered,
+                failure(copy));
     }
 
     /** Names the event's message, as in "Message 7 {"id": "42"}". */

@@ -25,6 +25,7 @@ final class Reports {
     private final History history;
     private final RequestJournal journal;
     private final WrongAccountDetector wrongAccount;
+    private final MappedQueues mapped;
     private final MessageTexts texts;
     private final boolean hasConsole;
 
@@ -32,11 +33,13 @@ final class Reports {
             History history,
             RequestJournal journal,
             WrongAccountDetector wrongAccount,
+            MappedQueues mapped,
             MessageTexts texts,
             ConsoleSettings console) {
         this.history = history;
         this.journal = journal;
         this.wrongAccount = wrongAccount;
+        this.mapped = mapped;
         this.texts = texts;
         this.hasConsole = console.isOn();
     }
@@ -68,11 +71,12 @@ final class Reports {
     }
 
     /**
-     * Appends context to a failure message: a hint if the application seems to use another account, the latest
+     * Appends context to a failure message: the functions that are not reached, a hint if the application seems to use another account, the latest
      * requests, and a console link.
      */
     String complete(String text, Set<String> accounts, String serverUrl) {
         StringJoiner lines = new StringJoiner("\n").add(text);
+        MappedQueues.notReached(mapped.in(accounts)).forEach(lines::add);
         wrongAccount.hint(accounts).ifPresent(lines::add);
         if (journal.isUsed(accounts)) {
             lines.add(journal.summary(accounts));

@@ -57,7 +57,7 @@ class TriggersController {
      * Lets an SQS queue trigger a handler. The server polls the queue as Lambda does, and posts each event to the
      * endpoint as a request of Lambda's Invoke API. First it posts {@code {}} with the header
      * {@code X-Amz-Invocation-Type: DryRun}, which the endpoint must answer with 204. The trigger lasts until it is
-     * removed, until the account is reset, or until an event has not reached the endpoint for 3 seconds.
+     * removed, until the account is reset, or until an event does not reach the endpoint and it fails another dry run 3 seconds later.
      *
      * @param name name of the queue, as for events
      * @param region region of the queue, if there are several with that name
@@ -85,7 +85,7 @@ class TriggersController {
                 .thenApply(mapping -> new AttachedTrigger(
                         mapping.id(),
                         mapping.function().name(),
-                        FunctionArn.of(mapping.function()).toArn()));
+                        FunctionArn.of(mapping.function()).toArn().toString()));
     }
 
     private static QueueKey sqsQueue(List<EventSource> sources, String name) {

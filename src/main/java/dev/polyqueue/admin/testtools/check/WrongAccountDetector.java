@@ -31,6 +31,7 @@ final class WrongAccountDetector {
             "Give the application the credentials of the test, or let the test use the default account.";
 
     private final RequestJournal journal;
+    private final MappedQueues mapped;
     private final QueueService queues;
     private final TopicService topics;
     private final ApiNames apis;
@@ -42,12 +43,14 @@ final class WrongAccountDetector {
 
     WrongAccountDetector(
             RequestJournal journal,
+            MappedQueues mapped,
             QueueService queues,
             TopicService topics,
             ApiNames apis,
             History history,
             PolyqueueSettings settings) {
         this.journal = journal;
+        this.mapped = mapped;
         this.queues = queues;
         this.topics = topics;
         this.apis = apis;
@@ -73,7 +76,7 @@ final class WrongAccountDetector {
      * database.
      */
     Optional<String> evidence(Set<String> accounts) {
-        if (journal.hasReceived(accounts)) {
+        if (journal.hasReceived(accounts) || !mapped.in(accounts).isEmpty()) {
             return Optional.empty();
         }
         String own = FailureTexts.accounts(accounts);
@@ -95,7 +98,16 @@ final class WrongAccountDetector {
     /** Returns the {@link #evidence}, or else a weaker sign of the same problem. */
     Optional<String> hint(Set<String> accounts) {
         return evidence(accounts)
-                .or(() -> journal.hasReceived(accounts) ? Optional.empty() : refusedInDefaultAccount(accounts));
+                .or(() -> journal.hasReceived(accounts)
+                        ? Optional.empty()
+                        : refusedInDefaultAccount(accounts).or(() -> functionInDefaultAccount(accounts)));
+    }
+
+    /** A function gets its events whatever its credentials are, so only its own requests go astray. */
+    private Optional<String> functionInDefaultAccount(Set<String> accounts) {
+        return defaultAccountInUse(accounts)
+                .map(other -> "Queues or topics of the same names are in use in the default account " + other
+                        + ", perhaps by a function. " + REMEDY);
     }
 
     /**

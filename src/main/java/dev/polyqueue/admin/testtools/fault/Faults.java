@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.aws.lambda.poll.MappingObserver;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ConnectionDroppedException;
 import dev.polyqueue.api.dispatch.FaultInjector;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The faults of all accounts on this server. If several match a request, the oldest one applies. */
-public final class Faults implements FaultInjector, AccountState, ServerState {
+public final class Faults implements FaultInjector, MappingObserver, AccountState, ServerState {
 
     private static final int MAX_FAULTS = 10_000;
 
@@ -116,6 +117,15 @@ public final class Faults implements FaultInjector, AccountState, ServerState {
             fault.answered(); // the receive keeps waiting, and cannot be identified later
         } else {
             byDelivery.put(messages.get(0), fault);
+        }
+    }
+
+    /** A mapping's receive is no request, whose end the journal would report. */
+    @Override
+    public void received(List<Delivery> deliveries) {
+        Fault fault = all.isEmpty() ? null : byDelivery.getIfPresent(deliveries.get(0));
+        if (fault != null) {
+            fault.answered();
         }
     }
 

@@ -1,8 +1,11 @@
 package dev.polyqueue.admin.testtools.history;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
+import dev.polyqueue.api.aws.lambda.poll.MappingObserver;
+import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
@@ -34,7 +37,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the engine's events to the {@link History}. */
-final class EventRecorder implements MessageObserver, QueueListener, PushObserver {
+final class EventRecorder implements MessageObserver, QueueListener, PushObserver, MappingObserver {
 
     /** The system attribute that holds the message group in topics and SQS standard queues. */
     private static final String MESSAGE_GROUP = "MessageGroupId";
@@ -44,6 +47,9 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     /** The queues used since the server started, by ID. */
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
+    /** Why a mapping is about to delete a message, by the identity of the receipt that it will use. */
+    private final Map<Receipt, String> deletionReasons =
+            Caffeine.newBuilder().weakKeys().<Receipt, String>build().asMap();
 
     EventRecorder(History history, Clocks clocks) {
         this.history = history;
@@ -100,7 +106,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         List<LoggedEvent> events = new ArrayList<>(results.size());
         for (int i = 0; i < results.size(); i++) {
             if (results.get(i).outcome() == Settled.Outcome.DONE) {
-                events.add(settled(EventType.DELETED, now, queue, receipts.get(i), 0));
+                String reason = deletionReasons.isEmpty() ? null : deletionReasons.remove(receipts.get(i));
+                events.add(settled(EventType.DELETED, now, queue, receipts.get(i), 0, reason == null ? "" : reason));
             }
         }
         add(queue, events);
@@ -114,19 +121,39 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
             if (results.get(i).outcome() == Settled.Outcome.DONE) {
                 long timeout = changes.get(i).timeoutMillis();
                 EventType type = timeout == 0 ? EventType.RELEASED : EventType.EXTENDED;
-                events.add(settled(type, now, queue, changes.get(i).receipt(), now + timeout));
+                events.add(settled(type, now, queue, changes.get(i).receipt(), now + timeout, ""));
             }
         }
         add(queue, events);
     }
 
+    @Override
+    public void filtered(EventSourceMapping mapping, Queue queue, List<Receipt> receipts) {
+        String reason = "no filter of the function " + mapping.function().name() + " matches it";
+        receipts.forEach(receipt -> deletionReasons.put(receipt, reason));
+    }
+
+    /** Leaves out the time when the messages return, which the handler may have changed. */
+    @Override
+    public void failed(EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason, long visibleAt) {
+        long now = clocks.now(queue.account());
+        add(
+                queue,
+                receipts.stream()
+                        .filter(receipt ->
+                                receipt.consumerGroupId() == queue.primary().id()) // not purged meanwhile
+                        .map(receipt -> settled(EventType.INVOKE_FAILED, now, queue, receipt, 0, reason))
+                        .toList());
+    }
+
     /** On FIFO queues, a receipt holds the sequence number instead of the message ID. */
-    private static LoggedEvent settled(EventType type, long now, Queue queue, Receipt receipt, long visibleAt) {
+    private static LoggedEvent settled(
+            EventType type, long now, Queue queue, Receipt receipt, long visibleAt, String reason) {
         LoggedMessage message = queue.isFifo()
                 ? logged(0, receipt.id(), receipt.messageGroup(), null, Attributes.NONE)
                 : new LoggedMessage(receipt.id());
         InQueue source = InQueue.of(queue, receipt.consumerGroupId());
-        return new LoggedEvent(type, now, source, message, visibleAt, receipt.receiveCount(), "");
+        return new LoggedEvent(type, now, source, message, visibleAt, receipt.receiveCount(), reason);
     }
 
     @Override

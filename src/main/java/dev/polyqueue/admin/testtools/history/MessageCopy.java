@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param failure its latest {@code invokeFailed} event there, if any
  */
 public record MessageCopy(
-        EventSource source, long arrival, MessageEvent last, int receives, @Nullable MessageEvent failure) {
+        EventSource source,
+        long arrival,
+        MessageEvent last,
+        int receives,
+        @Nullable MessageEvent failure) {
 
     /** The state after a message's first event in a source. */
     public static MessageCopy first(EventSource source, MessageEvent event) {

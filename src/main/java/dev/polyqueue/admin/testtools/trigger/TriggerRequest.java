@@ -14,8 +14,7 @@ import tools.jackson.databind.JsonNode;
  * A handler and its event source mapping. The members in upper camel case have the meanings, ranges and defaults that
  * they have in Lambda's CreateEventSourceMapping.
  *
- * @param endpoint the URL that events are posted to. One that does not end in {@code /invocations} gets the path of
- *     Lambda's Invoke API appended
+ * @param endpoint the URL that events are posted to, whose path must end in {@code /invocations}
  * @param concurrency how many invocations the endpoint takes at a time; 5 by default
  */
 public record TriggerRequest(
@@ -25,7 +24,10 @@ public record TriggerRequest(
 
         @Nullable Integer concurrency,
         @JsonProperty("BatchSize") @Nullable Integer batchSize,
-        @JsonProperty("MaximumBatchingWindowInSeconds") @Nullable Integer windowSeconds,
+
+        @JsonProperty("MaximumBatchingWindowInSeconds") @Nullable
+        Integer windowSeconds,
+
         @JsonProperty("FunctionResponseTypes") @Nullable List<@NotNull String> responseTypes,
         @JsonProperty("FilterCriteria") @Valid @Nullable FilterCriteria filterCriteria,
         @JsonProperty("ScalingConfig") @Nullable ScalingConfig scalingConfig) {
@@ -37,13 +39,20 @@ public record TriggerRequest(
 
         MappingMembers.FilterCriteria toMember() {
             return new MappingMembers.FilterCriteria(
-                    filters == null ? List.of() : filters.stream().map(Filter::toMember).toList());
+                    filters == null
+                            ? List.of()
+                            : filters.stream().map(Filter::toMember).toList());
         }
     }
 
     /** @param pattern in the syntax of EventBridge, as an object or as its JSON text */
     record Filter(
-            @JsonProperty("Pattern") @Schema(implementation = Object.class, types = {"string", "object"}) @Nullable JsonNode pattern) {
+            @JsonProperty("Pattern")
+            @Schema(
+                    implementation = Object.class,
+                    types = {"string", "object"})
+            @Nullable
+            JsonNode pattern) {
 
         MappingMembers.Filter toMember() {
             if (pattern == null || pattern.isNull()) {
@@ -54,7 +63,8 @@ public record TriggerRequest(
     }
 
     /** Limits the invocations of the mapping. */
-    record ScalingConfig(@JsonProperty("MaximumConcurrency") @Nullable Integer maximumConcurrency) {}
+    record ScalingConfig(
+            @JsonProperty("MaximumConcurrency") @Nullable Integer maximumConcurrency) {}
 
     MappingMembers members() {
         return new MappingMembers(

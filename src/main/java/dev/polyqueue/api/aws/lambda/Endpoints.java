@@ -30,7 +30,9 @@ public class Endpoints {
     public static final int MAX_CONCURRENCY = 1_000;
 
     private static final int DEFAULT_CONCURRENCY = 5;
-    private static final String INVOCATIONS = "/invocations";
+
+    /** A URL that ends in this is used as it is. */
+    public static final String INVOCATIONS = "/invocations";
 
     /** The only path of the Runtime Interface Emulator, which a second request at a time crashes. */
     private static final String EMULATOR_PATH = "/functions/function" + INVOCATIONS;

@@ -113,9 +113,9 @@ public class MappingService {
         return functions.attach(source, new FunctionDefinition(endpoint, concurrency, null, false), definition);
     }
 
-    /** Removes what {@link #attach} has created. Does nothing for any other ID. */
-    public void detach(String id) {
-        find(id).filter(EventSourceMapping::attached).ifPresent(mapping -> functions.deleteMapping(mapping.id()));
+    /** Removes what {@link #attach} has created, and returns it. Does nothing for any other ID. */
+    public Optional<EventSourceMapping> detach(String id) {
+        return find(id).filter(EventSourceMapping::attached).flatMap(mapping -> functions.deleteMapping(mapping.id()));
     }
 
     private static MappingDefinition define(QueueKey source, FunctionArn function, MappingMembers members) {

@@ -40,7 +40,11 @@ final class Intake {
      * @param undecided those for which the filters had no time left. They follow all others, so no FIFO message
      *     overtakes them
      */
-    record Received(List<HeldMessage> accepted, List<HeldMessage> refused, List<HeldMessage> undecided) {
+    record Received(
+            List<Delivery> deliveries,
+            List<HeldMessage> accepted,
+            List<HeldMessage> refused,
+            List<HeldMessage> undecided) {
 
         static final String UNDECIDED_REASON = "the filters took more than " + FILTER_TIMEOUT.toSeconds() + " s";
     }
@@ -126,7 +130,7 @@ final class Intake {
     }
 
     private Received sort(Claimed claimed, MessageFilter filter) {
-        Received received = new Received(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Received received = new Received(claimed.deliveries(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         FilterDeadline deadline = new FilterDeadline(FILTER_TIMEOUT);
         for (Delivery delivery : claimed.deliveries()) {
             HeldMessage message = hold(claimed, delivery);

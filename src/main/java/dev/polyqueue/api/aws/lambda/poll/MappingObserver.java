@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.List;
  * reported by the engine, as for any consumer. Methods must return immediately and must not throw.
  */
 public interface MappingObserver {
+
+    /** A receive of a mapping has ended with at least one message. */
+    default void received(List<Delivery> deliveries) {}
 
     /**
      * An attempt to invoke the function has ended. A batch that has not reached it causes a call each second.

@@ -200,6 +200,7 @@ final class Poller {
         Stream.of(received.accepted(), received.refused(), received.undecided())
                 .flatMap(List::stream)
                 .forEach(leases::add);
+        reporter.received(received.deliveries());
         next.add(received.accepted());
         settler.settle(received);
     }
@@ -307,6 +308,16 @@ final class Poller {
     synchronized boolean leasesOutlast(long time) {
         step();
         return leases.outlast(time);
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    /** Whether a stopped poller holds only the messages of running invocations. May block. */
+    synchronized boolean hasReleased() {
+        step();
+        return !leases.isWriting() && !intake.hasEnded();
     }
 
     /** Whether it has stopped, and holds no message any more. */

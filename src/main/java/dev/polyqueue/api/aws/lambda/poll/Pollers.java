@@ -11,6 +11,7 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.AccountWarnings;
@@ -45,7 +46,7 @@ import org.springframework.stereotype.Component;
  * them. A server without mappings has no thread for this.
  */
 @Component
-public final class Pollers implements AutoCloseable {
+public final class Pollers implements ServerConsumers, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Pollers.class);
 
@@ -164,13 +165,16 @@ public final class Pollers implements AutoCloseable {
                 .flatMap(poller -> poller.reporter().latestFailure());
     }
 
-    /**
-     * Waits until the account's mappings on this server have nothing to do: they have taken the visible messages, and
-     * their invocations are settled. A batch may still wait for its window, or for another attempt to reach the
-     * function.
-     *
-     * @return false if the time was up first
-     */
+    /** The mappings of an account that this server polls for. */
+    public synchronized List<ActiveMapping> active(String account) {
+        return running.values().stream()
+                .filter(poller -> poller.trigger().account().equals(account))
+                .map(poller -> new ActiveMapping(
+                        poller.trigger().mapping(), poller.reporter().notReached()))
+                .toList();
+    }
+
+    @Override
     public CompletableFuture<Boolean> awaitIdle(String account, Duration atMost) {
         return ofAccount(account).isEmpty() ? TRUE : repeat(() -> isIdle(account), atMost);
     }
@@ -187,13 +191,7 @@ public final class Pollers implements AutoCloseable {
         return ofAccount(account).stream().map(Poller::idleMark).toList();
     }
 
-    /**
-     * Keeps the messages that the account's mappings hold on this server hidden beyond a time, so that the clock can
-     * jump there. That includes those that they receive until it has.
-     *
-     * @param until epoch milliseconds of the account's clock
-     * @return false if the time was up first
-     */
+    @Override
     public CompletableFuture<Boolean> keepHidden(String account, long until, Duration atMost) {
         Supplier<CompletableFuture<Boolean>> renew = () -> {
             boolean all = true;
@@ -205,21 +203,48 @@ public final class Pollers implements AutoCloseable {
         return ofAccount(account).isEmpty() ? TRUE : repeat(renew, atMost);
     }
 
-    /**
-     * Lets the mappings of accounts start afresh, for a reset. Waiting batches are released. Running invocations are
-     * settled, but are no longer reported or waited for.
-     */
-    public synchronized void restart(Collection<String> accounts) {
-        for (String account : accounts) {
-            for (Poller poller : ofAccount(account)) {
-                poller.reporter().mute();
-                poller.stop();
-                stopping.remove(poller);
-                if (running.values().remove(poller)) {
-                    start(poller.trigger());
-                }
+    @Override
+    public CompletableFuture<Boolean> restart(Collection<String> accounts) {
+        return awaitReleased(replace(accounts));
+    }
+
+    private synchronized List<Poller> replace(Collection<String> accounts) {
+        List<Poller> replaced = accounts.stream()
+                .flatMap(account -> ofAccount(account).stream())
+                .toList();
+        for (Poller poller : replaced) {
+            poller.reporter().mute();
+            poller.stop();
+            stopping.remove(poller);
+            if (running.values().remove(poller)) {
+                start(poller.trigger());
             }
         }
+        return replaced;
+    }
+
+    /**
+     * Waits until the account's deleted and disabled mappings receive no more, and have released their waiting batches.
+     *
+     * @return false if the time was up first
+     */
+    public CompletableFuture<Boolean> awaitStopped(String account) {
+        return awaitReleased(
+                ofAccount(account).stream().filter(Poller::isStopped).toList());
+    }
+
+    /** A claim that was running when a poller stopped may still bring it messages, so the claims are awaited first. */
+    private CompletableFuture<Boolean> awaitReleased(List<Poller> stopped) {
+        if (stopped.isEmpty()) {
+            return TRUE;
+        }
+        return CompletableFuture.allOf(stopped.stream()
+                        .map(poller -> poller.trigger().account())
+                        .distinct()
+                        .map(receivers::serve)
+                        .toArray(CompletableFuture[]::new))
+                .thenCompose(served ->
+                        repeat(() -> stopped.stream().allMatch(Poller::hasReleased) ? TRUE : FALSE, STOP_TIMEOUT));
     }
 
     /** Runs while the database and the web server still work, which handlers may call. */

@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clock;
@@ -30,6 +31,7 @@ final class Reporter {
     private final Set<String> mistakes = new HashSet<>();
     private long nextLogAt = System.nanoTime();
     private volatile @Nullable MappingFailure latestFailure;
+    private volatile @Nullable String notReached;
     private volatile boolean muted;
 
     Reporter(
@@ -48,9 +50,16 @@ final class Reporter {
                 .formatted(mapping.queue().name(), mapping.definition().functionName());
     }
 
+    void received(List<Delivery> deliveries) {
+        if (!deliveries.isEmpty()) {
+            tell(observer -> observer.received(deliveries));
+        }
+    }
+
     void invoked(Batch.Result result, int messages) {
         Outcome.Kind outcome = result.outcome();
         String reason = outcome == Outcome.Kind.SUCCESS ? "" : result.response().reason();
+        notReached = result.hasReachedFunction() ? null : reason;
         tell(observer -> observer.invoked(mapping.get(), outcome, reason, messages));
         if (!result.hasReachedFunction()) {
             warnTest(remember("keeps its messages and tries again each second", reason));
@@ -81,6 +90,12 @@ final class Reporter {
 
     Optional<MappingFailure> latestFailure() {
         return Optional.ofNullable(latestFailure);
+    }
+
+    /** @see ActiveMapping#notReached */
+    @Nullable
+    String notReached() {
+        return notReached;
     }
 
     /** Keeps late outcomes from the test that uses the account next. */

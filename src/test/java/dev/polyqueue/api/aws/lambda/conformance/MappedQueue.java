@@ -107,14 +107,8 @@ final class MappedQueue implements AutoCloseable {
         assertThat(pollers().awaitIdle(aws.account, MAX_WAIT).join()).isTrue();
     }
 
-    /** As the test tools do. */
     void advance(Duration time) {
-        awaitIdle();
-        pollers()
-                .keepHidden(aws.account, aws.server.bean(Clocks.class).now(aws.account) + time.toMillis(), MAX_WAIT)
-                .join();
         aws.server.bean(AccountTime.class).advance(aws.account, time).join();
-        awaitIdle();
     }
 
     /** The bodies of each event so far. */

@@ -1,0 +1,59 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.api.aws.lambda.poll.ActiveMapping;
+import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.stereotype.Component;
+
+/** Tells checks about event source mappings, which make no requests and are therefore not in the journal. */
+@Component
+@ConditionalOnTestTools
+final class MappedQueues {
+
+    private final Pollers pollers;
+
+    MappedQueues(Pollers pollers) {
+        this.pollers = pollers;
+    }
+
+    /** The mappings that poll in the accounts. */
+    List<ActiveMapping> in(Set<String> accounts) {
+        return accounts.stream()
+                .flatMap(account -> pollers.active(account).stream())
+                .toList();
+    }
+
+    /** The mappings that poll the sources. */
+    List<ActiveMapping> of(List<EventSource> sources) {
+        return sources.stream()
+                .flatMap(source -> pollers.active(source.account()).stream()
+                        .filter(active -> source instanceof InQueue in
+                                && in.queue().key().equals(active.mapping().queue())))
+                .toList();
+    }
+
+    /** Says, in a line for each, which of the mappings do not reach their functions. */
+    static List<String> notReached(List<ActiveMapping> mappings) {
+        return mappings.stream()
+                .filter(active -> active.notReached() != null)
+                .limit(MessageTexts.MAX_LINES)
+                .map(active ->
+                        active.describe() + " keeps its messages and tries again each second: " + active.notReached())
+                .toList();
+    }
+
+    /** Waits until no invocation runs in the accounts; false if the time was up first. */
+    CompletableFuture<Boolean> awaitIdle(Set<String> accounts, Duration atMost) {
+        return accounts.stream()
+                .map(account -> pollers.awaitIdle(account, atMost))
+                .reduce(
+                        CompletableFuture.completedFuture(true),
+                        (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
+    }
+}

@@ -1,0 +1,72 @@
+package dev.polyqueue.admin.testtools.trigger;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.invoke.Invoker;
+import dev.polyqueue.api.aws.lambda.mapping.MappingService;
+import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.push.HttpAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.springframework.stereotype.Component;
+
+/** Attaches and removes the mappings whose function is a handler in a test. */
+@Component
+@ConditionalOnTestTools
+public final class AttachedTriggers {
+
+    private final MappingService mappings;
+    private final Invoker invoker;
+    private final Pollers pollers;
+    private final Executor executor;
+
+    /** @param accountExecutor runs the blocking database calls */
+    AttachedTriggers(MappingService mappings, Invoker invoker, Pollers pollers, Executor accountExecutor) {
+        this.mappings = mappings;
+        this.invoker = invoker;
+        this.pollers = pollers;
+        this.executor = accountExecutor;
+    }
+
+    /**
+     * Maps a queue to a handler, once its endpoint has answered a dry run. Fails with {@link InvalidRequestException}
+     * if it has not, and with Lambda's error for an invalid member.
+     */
+    public CompletableFuture<EventSourceMapping> attach(QueueKey queue, TriggerRequest request) {
+        String endpoint = request.endpoint();
+        if (!Endpoints.isValid(endpoint) || !endpoint.endsWith(Endpoints.INVOCATIONS)) {
+            throw new InvalidRequestException("endpoint must be an HTTP or HTTPS URL whose path ends in "
+                    + Endpoints.INVOCATIONS + ", without a query");
+        }
+        return invoker.dryRun(endpoint)
+                .thenApplyAsync(
+                        failure -> {
+                            if (failure.isPresent()) {
+                                throw notReached(endpoint, failure.get());
+                            }
+                            return mappings.attach(queue, endpoint, request.concurrency(), request.members());
+                        },
+                        executor);
+    }
+
+    private static InvalidRequestException notReached(String endpoint, String reason) {
+        return InvalidRequestException.refused(
+                409,
+                "HandlerNotReached",
+                "The server cannot reach the handler. A server in a container or on another machine cannot reach a"
+                        + " handler in the test, so run it from its jar on this machine. The dry run of "
+                        + HttpAddress.withoutPassword(endpoint) + " has failed: " + reason);
+    }
+
+    /** Removes a trigger, and completes when it holds no message but those of running invocations. Ignores other IDs. */
+    public CompletableFuture<Void> detach(String id) {
+        return CompletableFuture.supplyAsync(() -> mappings.detach(id), executor)
+                .thenCompose(detached -> detached.isEmpty()
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.allOf(
+                                pollers.awaitStopped(detached.get().queue().account())));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.polyqueue.admin.testtools;
+
+import static dev.polyqueue.admin.testtools.Replies.failure;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The events, checks and faults of a queue that triggers a function (Lambda contract section 7). */
+class TriggerChecksIT extends TriggerFixture {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "orders.fifo"})
+    void aFailedCheckQuotesTheFailureOfEachMessage(String queue) {
+        must("clock/freeze", "");
+        endpoint.answering(FAILURE);
+        List<String> ids = List.of(send(queue, "a"), send(queue, "b"));
+
+        attach(queue);
+
+        assertThat(awaitEvents("type=invokeFailed&atLeast=2", "messageId")).containsExactlyInAnyOrderElementsOf(ids);
+        assertThat(events("type=invokeFailed", "reason")).containsOnly(FAILURE_REASON);
+        assertThat(events("type=received", "client")).allMatch(client -> client.startsWith("function "));
+        for (String check : List.of("events?queue=dead&type=sent", "queues/" + queue + "/idle")) {
+            assertThat(failure(tools.get(check), 408, "Timeout"))
+                    .contains(
+                            "was received 1 time and never deleted; it is in flight",
+                            "likewise 1 other",
+                            FAILURE_REASON);
+        }
+        assertThat(failure(tools.get("events?queue=dead&exactly=0&settle=10ms"), 409, "StillInFlight"))
+                .contains(FAILURE_REASON);
+    }
+
+    @Test
+    void anUnexpectedDeadLetterIsExplainedByTheFailure() {
+        endpoint.answering(FAILURE);
+        attach("quick");
+        send("quick", "a");
+        must("clock/advance-until-dead-lettered", "{'queue':'quick','wait':'60s'}");
+
+        assertThat(failure(tools.get("events?queue=dead&exactly=0"), 409, "UnexpectedEvent"))
+                .contains("dead-lettered from quick. Its latest failed invocation: " + FAILURE_REASON);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "orders.fifo"})
+    void aFilteredMessageIsDeletedWithAReason(String queue) {
+        attach(queue, "'FilterCriteria':{'Filters':[{'Pattern':{'body':['a']}},{'Pattern':'{\\'body\\':[\\'b\\']}'}]}");
+
+        Stream.of("a", "b", "other").forEach(body -> send(queue, body));
+
+        awaitEvents("type=deleted&atLeast=3", "type");
+        assertThat(endpoint.bodies()).containsExactlyInAnyOrder("a", "b");
+        assertThat(events("type=deleted&body=a", "reason")).containsExactly("");
+        assertThat(events("type=deleted&body=other", "reason"))
+                .singleElement()
+                .asString()
+                .startsWith("no filter of the function");
+        assertThat(failure(tools.get("events?queue=dead&type=sent"), 408, "Timeout"))
+                .contains("\"other\" was received 1 time and deleted from " + queue + " (no filter");
+    }
+
+    @Test
+    void aFailedCheckNamesAFunctionThatIsNotReached() {
+        send("declared", "a");
+
+        await().untilAsserted(() -> assertThat(failure(tools.get("events?type=deleted"), 408, "Timeout"))
+                .contains("queue declared to function billing", "cannot reach " + declaredEndpoint.url()));
+
+        declaredEndpoint.start();
+        awaitEvents("type=deleted", "type");
+        assertThat(failure(tools.get("events?type=expired"), 408, "Timeout")).doesNotContain("cannot reach");
+    }
+
+    @Test
+    void aMappingCountsAsAConsumer() {
+        assertThat(tools.get("queues/declared/idle").status())
+                .as("without any request")
+                .isEqualTo(200);
+
+        send("orders", "nobody reads this");
+
+        assertThat(tools.get("events?queue=dead&exactly=0").status()).isEqualTo(200);
+    }
+
+    @Test
+    void aCheckForNoneWaitsForWhatARunningInvocationSends() {
+        CompletableFuture<Answer> answer = hold(endpoint);
+        attach("orders");
+        send("orders", "a");
+        endpoint.awaitInvocations(1);
+
+        CompletableFuture<Reply> check = tools.begin("GET", "events?queue=dead&exactly=0&settle=60s", "");
+
+        await().during(Duration.ofMillis(500)).until(() -> !check.isDone());
+        send("dead", "from the handler");
+        answer.complete(SUCCESS);
+        assertThat(failure(check.join(), 409, "UnexpectedEvent")).contains("from the handler");
+    }
+
+    @Test
+    void aDuplicateReachesTheFunction() {
+        attach("orders");
+        String fault = tools.inject("{'queue':'orders','duplicate':true}");
+
+        String id = send("orders", "a");
+
+        assertThat(tools.get("faults/" + fault + "?hits=1&wait=60s").status()).isEqualTo(200);
+        assertThat(tools.get("queues/orders/idle?wait=60s").status()).isEqualTo(200);
+        assertThat(endpoint.awaitInvocations(2))
+                .flatExtracting(each -> each.messageIds())
+                .containsExactly(id, id);
+    }
+
+    @Test
+    void aReorderedMessageReachesTheFunctionAfterTheNext() {
+        must("clock/freeze", "");
+        send("orders", "first");
+        must("clock/advance", "{'by':'1s'}");
+        send("orders", "second");
+        String fault = tools.inject("{'queue':'orders','reorder':true}");
+
+        attach("orders", "'BatchSize':1", "'concurrency':1");
+
+        assertThat(tools.get("faults/" + fault + "?hits=1&wait=60s").status()).isEqualTo(200);
+        awaitEvents("type=deleted&atLeast=2", "type");
+        assertThat(endpoint.bodies()).containsExactly("second", "first");
+    }
+
+    @Test
+    void aFaultOfRequestsSaysThatATriggerMakesNone() {
+        attach("orders");
+        String fault = tools.inject("{'queue':'orders','action':'DeleteMessage','error':true}");
+
+        send("orders", "a");
+
+        awaitEvents("type=deleted", "type");
+        assertThat(failure(tools.get("faults/" + fault + "?hits=1"), 408, "Timeout"))
+                .contains("A trigger makes no requests");
+    }
+}
