@@ -3123,7 +3123,7 @@ components:
           description: Its position among all events and requests
         type:
           type: string
-          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `invokeFailed` (a Lambda function has failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time
@@ -3200,7 +3200,7 @@ components:
           description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push failed, why nothing was sent, or why subscriptions were skipped (for at most ten of them)"
+          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), or why a message was deleted without an invocation"
       required:
       - account
       - api

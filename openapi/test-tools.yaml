@@ -21,6 +21,8 @@ tags:
   description: Wait for what clients do
 - name: Faults
   description: Make requests fail
+- name: Triggers
+  description: Let a queue invoke a Lambda handler of the test
 - name: Clock
   description: Let time pass
 - name: Accounts
@@ -569,6 +571,100 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+  /_polyqueue/queues/{queue}/triggers:
+    post:
+      tags:
+      - Triggers
+      summary: Lets an SQS queue trigger a handler
+      description: "The server polls the queue as Lambda does, and posts each event to the endpoint as a request of Lambda's Invoke API. First it posts `{`} with the header `X-Amz-Invocation-Type: DryRun`, which the endpoint must answer with 204. The trigger lasts until it is removed, until the account is reset, or until an event does not reach the endpoint and it fails another dry run 3 seconds later."
+      operationId: attachTrigger
+      parameters:
+      - name: queue
+        in: path
+        description: "Name of the queue, as for events"
+        required: true
+        schema:
+          type: string
+        example: triggering
+      - name: region
+        in: query
+        description: "Region of the queue, if there are several with that name"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "000000000000"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TriggerRequest"
+            examples:
+              handler:
+                value:
+                  endpoint: http://127.0.0.1:8080/invocations
+              partialFailuresAndAFilter:
+                value:
+                  endpoint: http://127.0.0.1:8080/invocations
+                  concurrency: 1
+                  BatchSize: 5
+                  FunctionResponseTypes:
+                  - ReportBatchItemFailures
+                  FilterCriteria:
+                    Filters:
+                    - Pattern:
+                        body:
+                          kind:
+                          - order
+              refusedWithoutEndpoint:
+                value:
+                  BatchSize: 5
+        required: true
+      responses:
+        "201":
+          description: The queue triggers the handler
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AttachedTrigger"
+        "409":
+          description: "There is no such queue, or the endpoint has not answered the dry run with 204"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/triggers/{id}:
+    delete:
+      tags:
+      - Triggers
+      summary: "Removes a trigger, if it still exists"
+      description: "Afterwards it receives nothing more, and the messages that were waiting for an invocation are visible again. Running invocations are not waited for, and their outcomes still count."
+      operationId: removeTrigger
+      parameters:
+      - name: id
+        in: path
+        description: The ID that attaching it has returned
+        required: true
+        schema:
+          type: string
+        example: 6a1d0c52-0000-4000-8000-000000000000
+      - name: account
+        in: query
+        description: "The account that the request is about, 12 digits or `default`"
+        schema:
+          type: string
+        example: "000000000000"
+      responses:
+        "204":
+          description: No Content
   /_polyqueue/clock:
     get:
       tags:
@@ -644,7 +740,7 @@ paths:
       tags:
       - Clock
       summary: Moves the clock forward
-      description: "Responds once everything that was due by the new time has happened: delayed and in-flight messages have become visible and reached waiting receivers, expired messages are gone, and topic pushes were attempted at their due times."
+      description: "Responds once everything that was due by the new time has happened: delayed and in-flight messages have become visible and reached waiting receivers, expired messages are gone, and topic pushes were attempted at their due times. It waits for the running invocations of functions before it moves the clock, and for those that it causes afterwards, each time for 20 seconds at most."
       operationId: advanceClock
       parameters:
       - name: account
@@ -1124,6 +1220,22 @@ components:
       - expired
       - now
       - visible
+    AttachedTrigger:
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The UUID of the event source mapping
+        functionName:
+          type: string
+          description: A name that the server has made up
+        functionArn:
+          type: string
+      required:
+      - functionArn
+      - functionName
+      - id
     DeadLettered:
       type: object
       properties:
@@ -1147,7 +1259,7 @@ components:
           description: Its position among all events and requests
         type:
           type: string
-          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `invokeFailed` (a Lambda function has failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time
@@ -1224,7 +1336,7 @@ components:
           description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push failed, why nothing was sent, or why subscriptions were skipped (for at most ten of them)"
+          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), or why a message was deleted without an invocation"
       required:
       - account
       - api
@@ -1387,6 +1499,21 @@ components:
       required:
       - hits
       - id
+    Filter:
+      type: object
+      properties:
+        Pattern:
+          type:
+          - string
+          - object
+    FilterCriteria:
+      type: object
+      description: A message that matches none of the filters is deleted without an invocation.
+      properties:
+        Filters:
+          type: array
+          items:
+            $ref: "#/components/schemas/Filter"
     Left:
       type: object
       description: "The number of messages left in the selected consumer groups, not counting dead letters."
@@ -1568,6 +1695,13 @@ components:
           description: The number of messages still in flight when the wait ended. They were removed too
       required:
       - inFlight
+    ScalingConfig:
+      type: object
+      description: Limits the invocations of the mapping.
+      properties:
+        MaximumConcurrency:
+          type: integer
+          format: int32
     ShownClock:
       type: object
       description: "An account's clock. For a request that covers several accounts, the clock of the first in alphabetical order."
@@ -1586,7 +1720,7 @@ components:
       - offset
     Snapshot:
       type: object
-      description: "A saved copy of an account's queues, topics and messages."
+      description: "A saved copy of an account's queues, topics, functions and messages."
       properties:
         name:
           type: string
@@ -1611,6 +1745,35 @@ components:
             $ref: "#/components/schemas/Snapshot"
       required:
       - snapshots
+    TriggerRequest:
+      type: object
+      description: "A handler and its event source mapping. The members in upper camel case have the meanings, ranges and defaults that they have in Lambda's CreateEventSourceMapping."
+      properties:
+        endpoint:
+          type: string
+          description: "The URL that events are posted to, whose path must end in `/invocations`"
+          maxLength: 2048
+          minLength: 0
+        concurrency:
+          type: integer
+          format: int32
+          description: How many invocations the endpoint takes at a time; 5 by default
+        BatchSize:
+          type: integer
+          format: int32
+        MaximumBatchingWindowInSeconds:
+          type: integer
+          format: int32
+        FunctionResponseTypes:
+          type: array
+          items:
+            type: string
+        FilterCriteria:
+          $ref: "#/components/schemas/FilterCriteria"
+        ScalingConfig:
+          $ref: "#/components/schemas/ScalingConfig"
+      required:
+      - endpoint
     UntilDeadLettered:
       type: object
       properties:
@@ -1628,7 +1791,7 @@ components:
           type: string
         processingTime:
           type: string
-          description: "How long the consumer gets to delete the message, in real time; `1500ms` by default, because frameworks collect deletions for up to a second"
+          description: "How long the consumer gets to delete the message, in real time; `1500ms` by default, because frameworks collect deletions for up to a second. If the queue triggers a function, its outcome is awaited instead, for the longer of the two times"
       required:
       - queue
     WarningList:

@@ -29,7 +29,7 @@ class TriggerChecksIT extends TriggerFixture {
         assertThat(awaitEvents("type=invokeFailed&atLeast=2", "messageId")).containsExactlyInAnyOrderElementsOf(ids);
         assertThat(events("type=invokeFailed", "reason")).containsOnly(FAILURE_REASON);
         assertThat(events("type=received", "client")).allMatch(client -> client.startsWith("function "));
-        for (String check : List.of("events?queue=dead&type=sent", "queues/" + queue + "/idle")) {
+        for (String check : List.of("events?queue=dead&type=sent&atLeast=1", "queues/" + queue + "/idle")) {
             assertThat(failure(tools.get(check), 408, "Timeout"))
                     .contains(
                             "was received 1 time and never deleted; it is in flight",
@@ -65,7 +65,7 @@ class TriggerChecksIT extends TriggerFixture {
                 .singleElement()
                 .asString()
                 .startsWith("no filter of the function");
-        assertThat(failure(tools.get("events?queue=dead&type=sent"), 408, "Timeout"))
+        assertThat(failure(tools.get("events?queue=dead&type=sent&atLeast=1"), 408, "Timeout"))
                 .contains("\"other\" was received 1 time and deleted from " + queue + " (no filter");
     }
 
@@ -73,12 +73,12 @@ class TriggerChecksIT extends TriggerFixture {
     void aFailedCheckNamesAFunctionThatIsNotReached() {
         send("declared", "a");
 
-        await().untilAsserted(() -> assertThat(failure(tools.get("events?type=deleted"), 408, "Timeout"))
+        await().untilAsserted(() -> assertThat(failure(tools.get("events?type=deleted&atLeast=1"), 408, "Timeout"))
                 .contains("queue declared to function billing", "cannot reach " + declaredEndpoint.url()));
 
         declaredEndpoint.start();
         awaitEvents("type=deleted", "type");
-        assertThat(failure(tools.get("events?type=expired"), 408, "Timeout")).doesNotContain("cannot reach");
+        assertThat(failure(tools.get("events?type=expired&atLeast=1"), 408, "Timeout")).doesNotContain("cannot reach");
     }
 
     @Test

@@ -95,7 +95,7 @@ abstract class TriggerFixture {
 
     /** A field of each event that a query selects now. */
     List<String> events(String query, String field) {
-        return values(tools.get("events?atLeast=0&" + query), field);
+        return values(tools.get("events?" + query), field);
     }
 
     /** Makes the invocations of an endpoint wait for the answer that the test gives. */
