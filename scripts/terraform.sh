@@ -172,7 +172,7 @@ run_lambda() {
   apply apply
   local uuid
   uuid=$(output uuid)
-  expect 'the state' Enabled "$(output state)"
+  expect 'the state' '*"State":"Enabled"*' "$(mappings)"
   expect tags '{"team":"shop","temporary":"yes"}' "$(output tags)"
   expect 'the filter' '*"FilterCriteria":*' "$(mappings)"
   expect 'the limit' '*"MaximumConcurrency":2*' "$(mappings)"

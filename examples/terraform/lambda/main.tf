@@ -39,10 +39,6 @@ output "uuid" {
   value = aws_lambda_event_source_mapping.billing.uuid
 }
 
-output "state" {
-  value = aws_lambda_event_source_mapping.billing.state
-}
-
 output "tags" {
   value = jsonencode(aws_lambda_event_source_mapping.billing.tags_all)
 }
