@@ -576,7 +576,7 @@ paths:
       tags:
       - Triggers
       summary: Lets an SQS queue trigger a handler
-      description: "The server polls the queue as Lambda does, and posts each event to the endpoint as a request of Lambda's Invoke API. First it posts `{`} with the header `X-Amz-Invocation-Type: DryRun`, which the endpoint must answer with 204. The trigger lasts until it is removed, until the account is reset, or until an event does not reach the endpoint and it fails another dry run 3 seconds later."
+      description: "The server polls the queue as Lambda does, and posts each event to the endpoint as a request of Lambda's Invoke API. First it posts an empty object with the header `X-Amz-Invocation-Type: DryRun`, which the endpoint must answer with 204. The trigger lasts until it is removed, until the account is reset, or until an event does not reach the endpoint and it fails another dry run 3 seconds later."
       operationId: attachTrigger
       parameters:
       - name: queue

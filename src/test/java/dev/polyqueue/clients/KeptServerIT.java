@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.polyqueue.clients.TestRuns.Client;
 import dev.polyqueue.clients.TestRuns.Run;
+import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -260,6 +261,29 @@ class KeptServerIT {
             assertThat(pushes).hasValue(1);
         } finally {
             endpoint.stop(0);
+        }
+    }
+
+    @Order(6)
+    @Test
+    void anInvocationEndsWithItsRunAndTheNextGetsNoTrigger() throws Exception {
+        try (FunctionEndpoint handler = new FunctionEndpoint().answering(FunctionEndpoint.Answer.silent())) {
+            Run first = lease(Map.of());
+            String send = "{'QueueUrl': '/000000000000/stale', 'MessageBody': 'stale'}";
+            sqs(first.url(), "CreateQueue", "{'QueueName': 'stale'}");
+            call(first.url(), "POST", "queues/stale/triggers", "{'endpoint': '" + handler.url() + "'}");
+            sqs(first.url(), "SendMessage", send);
+            handler.awaitInvocations(1);
+            first.finish();
+            await().until(() -> handler.openConnections() == 0);
+
+            String url = lease(Map.of()).url();
+
+            assertNoTraces(url);
+            sqs(url, "CreateQueue", "{'QueueName': 'stale'}");
+            sqs(url, "SendMessage", send);
+            call(url, "POST", "clock/advance", "{'by': '0s'}"); // waits for any invocation
+            assertThat(handler.invocations()).hasSize(1);
         }
     }
 

@@ -55,7 +55,7 @@ class TriggersController {
 
     /**
      * Lets an SQS queue trigger a handler. The server polls the queue as Lambda does, and posts each event to the
-     * endpoint as a request of Lambda's Invoke API. First it posts {@code {}} with the header
+     * endpoint as a request of Lambda's Invoke API. First it posts an empty object with the header
      * {@code X-Amz-Invocation-Type: DryRun}, which the endpoint must answer with 204. The trigger lasts until it is
      * removed, until the account is reset, or until an event does not reach the endpoint and it fails another dry run 3 seconds later.
      *
