@@ -34,6 +34,11 @@ public final class SharedLimit {
         return free >= 0 && (held == 0 || held + counted(amount) <= free * (idleEndpoint ? IDLE_ENDPOINT_FACTOR : 1));
     }
 
+    /** Whether the host holds nothing, and all others together hold less than this amount. */
+    public boolean allowsFirst(String host, long usedBelow) {
+        return used < usedBelow && !byHost.containsKey(host);
+    }
+
     /** Counts the amount, whether or not it is allowed. */
     public void take(String host, long amount) {
         add(host, counted(amount));

@@ -9,7 +9,8 @@ import java.net.URI;
  * {@link MemoryBudget}, where they would throttle requests.
  *
  * <p>The mappings of a URL receive only while they hold less than is free. So an endpoint that is down or hangs takes
- * about half of what the others have left.
+ * about half of what the others have left. Once several have taken it all, the other URLs go on with one message at a
+ * time, from a reserve.
  */
 final class EventMemory {
 
@@ -17,14 +18,20 @@ final class EventMemory {
     private static final long MIN_BYTES = 16L << 20;
 
     private final SharedLimit limit;
+    private final long bytesWithReserve;
 
     EventMemory(MemoryBudget budget) {
-        this.limit = new SharedLimit(Math.max(budget.limit(), MIN_BYTES));
+        long bytes = Math.max(budget.limit(), MIN_BYTES);
+        this.limit = new SharedLimit(bytes);
+        this.bytesWithReserve = bytes + bytes / 2;
     }
 
-    /** Whether the mappings of a URL may receive. How much that brings is not known beforehand. */
-    synchronized boolean hasRoom(URI url) {
-        return limit.allows(url.toString(), 0, false);
+    /** How many messages a mapping of the URL may receive, which may be none. Their size is not known beforehand. */
+    synchronized int room(URI url) {
+        if (limit.allows(url.toString(), 0, false)) {
+            return Integer.MAX_VALUE;
+        }
+        return limit.allowsFirst(url.toString(), bytesWithReserve) ? 1 : 0;
     }
 
     /** Counts messages that are already in memory, even if there is no room. */

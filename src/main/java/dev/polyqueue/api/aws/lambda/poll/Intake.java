@@ -51,7 +51,7 @@ final class Intake {
 
     private record Claimed(Queue queue, URI url, List<Delivery> deliveries, EventMemory.Reservation memory) {}
 
-    /** The engine asks before each claim, so a long poll ends without messages once they are no longer wanted. */
+    /** The engine asks before each claim but the first, so a long poll ends empty once it is no longer wanted. */
     private record MappingCaller(String address, BooleanSupplier wantsMessages) implements Caller {
 
         @Override
@@ -86,7 +86,7 @@ final class Intake {
         URI url = trigger.endpoint().url();
         Caller caller = new MappingCaller(
                 "function " + trigger.definition().functionName(),
-                () -> isWanted.getAsBoolean() && memory.hasRoom(url));
+                () -> isWanted.getAsBoolean() && memory.room(url) >= limit);
         Receive request = new Receive(
                 queue,
                 queue.primary(),

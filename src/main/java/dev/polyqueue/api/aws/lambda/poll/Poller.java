@@ -251,7 +251,7 @@ final class Poller {
 
     /** A batch that has no memory to grow does not wait for the end of its window. */
     private boolean isNextBatchDue() {
-        return next.isComplete(definition(), clock.now()) || (next.size() > 0 && !hasMemory());
+        return next.isComplete(definition(), clock.now()) || (next.size() > 0 && room() == 0);
     }
 
     private void receive(@Nullable Queue queue) {
@@ -259,9 +259,10 @@ final class Poller {
         if (queue == null || !accepting || stopped || isPaused() || intake.isReceiving()) {
             return;
         }
-        if (hasMemory()) {
+        int limit = Math.min(definition().batchSize() - next.size(), room());
+        if (limit > 0) {
             Trigger asked = trigger;
-            intake.receive(asked, queue, definition().batchSize() - next.size(), () -> isWanted(asked));
+            intake.receive(asked, queue, limit, () -> isWanted(asked));
             progress++;
         } else {
             realAlarm.setNoLaterThan(realNow() + PAUSE_MILLIS);
@@ -286,8 +287,8 @@ final class Poller {
         return services.clocks().service().now();
     }
 
-    private boolean hasMemory() {
-        return services.memory().hasRoom(trigger.endpoint().url());
+    private int room() {
+        return services.memory().room(trigger.endpoint().url());
     }
 
     private MappingDefinition definition() {

@@ -15,6 +15,7 @@ import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Mappings whose database fails, or whose server stops. No message returns by its visibility timeout here. */
+/** Mappings whose endpoints or database fail, or whose server stops. No visibility timeout ends here. */
 @Slow
 class MappingOutageIT {
 
@@ -37,7 +38,7 @@ class MappingOutageIT {
     @BeforeAll
     static void start() {
         database = TestPostgres.newDatabase();
-        server = TestServer.on(database);
+        server = TestServer.on(database, "polyqueue.memory-budget=8MB");
     }
 
     @AfterAll
@@ -79,6 +80,30 @@ class MappingOutageIT {
 
     private static long refusals(JdbcTemplate jdbc) {
         return jdbc.queryForObject("SELECT last_value FROM refusals", Long.class);
+    }
+
+    @Test
+    void endpointsThatAreDownAndHoldAllTheMemoryDoNotStopAnother() {
+        Sns aws = Sns.on(server, "507000000003");
+        List<MappedQueue> down = new ArrayList<>();
+        try (MappedQueue working = new MappedQueue(aws, new FunctionEndpoint(), HIDDEN_FOR_AN_HOUR)) {
+            working.map();
+            for (int megabytes = 0; megabytes < 17; megabytes++) { // more than the 16 MiB of this server's mappings
+                MappedQueue queue = new MappedQueue(aws, FunctionEndpoint.notStarted(), HIDDEN_FOR_AN_HOUR);
+                down.add(queue);
+                queue.send("x".repeat(1_000_000));
+                queue.map();
+                await().until(() ->
+                        queue.pollers().latestFailure(queue.mapping()).isPresent());
+            }
+
+            working.send("1", "2", "3");
+            working.awaitEmpty();
+
+            assertThat(working.batches()).containsExactlyInAnyOrder(List.of("1"), List.of("2"), List.of("3"));
+        } finally {
+            down.forEach(MappedQueue::close);
+        }
     }
 
     @Test
