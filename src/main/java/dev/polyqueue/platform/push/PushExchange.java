@@ -130,11 +130,11 @@ public final class PushExchange {
 
     private void fail(Ending ending, String reason) {
         connected.complete(false);
-        body = null;
-        end(connected.join() ? ending : Ending.NOT_CONNECTED, reason);
+        end(connected.join() ? ending : Ending.NOT_CONNECTED, new byte[0], reason);
+        body = null; // not sooner, or a response that ends meanwhile would seem complete and empty
     }
 
-    private void end(Ending ending, @Nullable String failure) {
+    private void end(Ending ending, byte[] content, @Nullable String failure) {
         HttpResponse response = head;
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         if (response != null) {
@@ -142,14 +142,7 @@ public final class PushExchange {
                 headers.putIfAbsent(header.getName(), Objects.requireNonNullElse(header.getValue(), ""));
             }
         }
-        ByteArrayBuffer kept = body;
-        body = null;
-        ended.complete(new PushResponse(
-                ending,
-                response == null ? 0 : response.getCode(),
-                headers,
-                kept == null ? new byte[0] : kept.toByteArray(),
-                failure));
+        ended.complete(new PushResponse(ending, response == null ? 0 : response.getCode(), headers, content, failure));
     }
 
     private static String reason(Throwable cause) {
@@ -224,7 +217,9 @@ public final class PushExchange {
         @Override
         public void streamEnd(@Nullable List<? extends Header> trailers) {
             Objects.requireNonNull(result).completed(null);
-            end(Ending.COMPLETE, null);
+            ByteArrayBuffer kept = body;
+            body = null;
+            end(Ending.COMPLETE, kept == null ? new byte[0] : kept.toByteArray(), null);
         }
 
         @Override

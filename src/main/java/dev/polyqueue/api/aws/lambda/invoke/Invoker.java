@@ -56,7 +56,7 @@ public class Invoker implements ServerState {
      */
     public CompletableFuture<Place> awaitPlace(FunctionKey function, Target target) {
         HttpAddress to = target.address();
-        Permit permit = places.request(target.url(), target.places());
+        Permit permit = places.request(target.url(), target.concurrency());
         CompletableFuture<Place> place = new CompletableFuture<>();
         var unused = place.whenComplete((granted, cancellation) -> {
             if (cancellation != null) {
@@ -80,7 +80,7 @@ public class Invoker implements ServerState {
             boolean hasAnswered = hasAnswered(target.url(), response);
             running.remove(invocation);
             place.close();
-            invocation.outcome().complete(Outcomes.of(target, response, hasAnswered));
+            invocation.outcome().complete(Outcomes.of(target, response, exchange.isSent(), hasAnswered));
         });
         CompletableFuture<Outcome> recorded = metrics.record(function, invocation.outcome());
         client.call(exchange, to.host(), settings.connectTimeout(), () -> request(to, "RequestResponse", event.get()));

@@ -21,8 +21,11 @@ final class Outcomes {
 
     private Outcomes() {}
 
-    /** @param hasAnswered whether the endpoint has ever answered a request */
-    static Outcome of(Target target, PushResponse response, boolean hasAnswered) {
+    /**
+     * @param sent whether the whole event has been written
+     * @param hasAnswered whether the endpoint has ever answered a request
+     */
+    static Outcome of(Target target, PushResponse response, boolean sent, boolean hasAnswered) {
         String url = Target.withoutSecrets(target.url());
         int status = response.status();
         if (response.ending() == Ending.NOT_CONNECTED) {
@@ -41,6 +44,7 @@ final class Outcomes {
                             + " name \"function\"");
         }
         return functionError(target, response)
+                .or(() -> sent ? Optional.empty() : Optional.of("the endpoint answered before it had read the event"))
                 .map(reason -> failure(Kind.FUNCTION_ERROR, reason))
                 .orElseGet(() -> new Outcome(Kind.SUCCESS, "", response.body()));
     }

@@ -5,22 +5,16 @@ import dev.polyqueue.platform.push.HttpAddress;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where and how a function is invoked.
  *
  * @param url the whole URL, which {@link HttpAddress#of} accepts
- * @param concurrency the lowest value that any function declares for this URL; null for the default of section 2.3
+ * @param concurrency the limit of the URL (contract section 2.3)
  * @param timeout how long the endpoint has to answer once it is connected, in real time
  * @param allowEmptyAnswer whether an empty answer of SAM is a success
  */
-public record Target(String url, @Nullable Integer concurrency, Duration timeout, boolean allowEmptyAnswer) {
-
-    private static final int DEFAULT_CONCURRENCY = 5;
-
-    /** The only path of the Runtime Interface Emulator, which crashes if requests overlap. */
-    private static final String EMULATOR_PATH = "/functions/function/invocations";
+public record Target(String url, int concurrency, Duration timeout, boolean allowEmptyAnswer) {
 
     private static final String HIDDEN = "****";
     private static final Pattern USUAL_END = Pattern.compile("(/2015-03-31/functions/[\\w-]+)?/invocations$");
@@ -48,12 +42,5 @@ public record Target(String url, @Nullable Integer concurrency, Duration timeout
 
     HttpAddress address() {
         return HttpAddress.of(url).orElseThrow().withDefaultPath("/");
-    }
-
-    int places() {
-        if (concurrency != null) {
-            return concurrency;
-        }
-        return address().url().getRawPath().endsWith(EMULATOR_PATH) ? 1 : DEFAULT_CONCURRENCY;
     }
 }

@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ class InvokerTest {
     void anEmptyAnswerOfSamIsAnErrorUnlessItIsAllowed() {
         assertThat(outcomeOf(Answer.of(200, "", "Server: Werkzeug/3.1.3")).reason())
                 .contains("allowEmptyAnswer: true");
-        assertThat(invoke(new Target(endpoint.url(), null, LONG, true)).join().kind())
+        assertThat(invoke(new Target(endpoint.url(), 1, LONG, true)).join().kind())
                 .isEqualTo(Kind.SUCCESS);
     }
 
@@ -221,13 +222,13 @@ class InvokerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"function,,1", "handler,,5", "function,3,3"})
+    @ValueSource(ints = {1, 5})
     @Contract(value = "2.3", evidence = Evidence.REPORTED)
-    void theNameFunctionHasOnePlaceUnlessMoreAreDeclared(String name, Integer declared, int places) {
-        Target target = new Target(endpoint.url(name), declared, LONG, false);
+    void allAccountsShareThePlacesOfAUrl(int places) {
+        Target target = new Target(endpoint.url(), places, LONG, false);
 
         assertThat(IntStream.range(0, 10)
-                        .mapToObj(account -> invoker.awaitPlace(new FunctionKey("" + account, "region", name), target)))
+                        .mapToObj(account -> invoker.awaitPlace(new FunctionKey("" + account, "region", "f"), target)))
                 .filteredOn(CompletableFuture::isDone)
                 .hasSize(places);
     }
@@ -325,6 +326,25 @@ class InvokerTest {
     }
 
     @Test
+    @Contract(value = "2.2", evidence = Evidence.ASSUMED)
+    void anAnswerBeforeTheWholeEventIsSentIsNoSuccess() throws IOException {
+        try (ServerSocket hasty = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Place place = invoker.awaitPlace(FUNCTION, target("http://127.0.0.1:" + hasty.getLocalPort(), LONG))
+                    .join();
+            CompletableFuture<Outcome> outcome = place.invoke(() -> new byte[32 << 20]);
+            try (Socket connection = hasty.accept()) {
+                assertThat(connection.getInputStream().read()).isEqualTo('P');
+                connection
+                        .getOutputStream()
+                        .write("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nnull".getBytes(StandardCharsets.UTF_8));
+
+                assertThat(outcome.join().kind()).isEqualTo(Kind.FUNCTION_ERROR);
+                assertThat(outcome.join().reason()).contains("before it had read the event");
+            }
+        }
+    }
+
+    @Test
     void aSuspendedClientEndsInvocationsAndStartsNone() {
         endpoint.answering(Answer.silent());
         CompletableFuture<Outcome> running = invoke(target(endpoint.url("function"), LONG));
@@ -371,7 +391,7 @@ class InvokerTest {
     }
 
     private static Target target(String url, Duration timeout) {
-        return new Target(url, null, timeout, false);
+        return new Target(url, url.contains("/function/") ? 1 : 5, timeout, false);
     }
 
     private Invoker invoker(Duration connectTimeout, Duration maxDuration) {
