@@ -15,7 +15,7 @@ updates:
       # stands for the clients of years before
       - dependency-name: 'com.sun.xml.bind:jaxb-impl'
   - package-ecosystem: npm
-    directories: [/clients/node, /examples/node-sqs-consumer]
+    directories: [/clients/node, /examples/node-sqs-consumer, /examples/lambda-powertools]
     schedule:
       interval: monthly
     groups:

@@ -39,6 +39,8 @@
   <properties>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
+    <aws.lambda.core.version>1.4.0</aws.lambda.core.version>
+    <aws.lambda.events.version>3.16.1</aws.lambda.events.version>
   </properties>
 
   <!-- Its tests need a server, so they are part of the server's build -->
@@ -91,6 +93,18 @@
       <groupId>io.awspring.cloud</groupId>
       <artifactId>spring-cloud-aws-starter-sns</artifactId>
       <version>${spring-cloud-aws.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.amazonaws</groupId>
+      <artifactId>aws-lambda-java-core</artifactId>
+      <version>${aws.lambda.core.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.amazonaws</groupId>
+      <artifactId>aws-lambda-java-events</artifactId>
+      <version>${aws.lambda.events.version}</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -10,7 +10,7 @@
  * variables.
  *
  * Between the import of this package and the call, and again after the file, AWS SDKs get dummy keys and an unreachable
- * endpoint for SQS, SNS and STS.
+ * endpoint for SQS, SNS, STS and Lambda.
  */
 export function usePolyqueue(options?: AccountOptions): Polyqueue;
 
@@ -61,7 +61,7 @@ export interface Polyqueue {
   readonly secretAccessKey: string;
   /** The tenancy OCID for OCI Queue. */
   readonly tenancyId: string;
-  /** The environment variables that point SQS, SNS and STS at this account and hide the user's own credentials. */
+  /** The environment variables that point SQS, SNS, STS and Lambda at this account and hide the user's own credentials. */
   readonly environment: Record<string, string>;
   /** The endpoint, region and credentials as AWS SDK client options: new SQSClient(polyqueue.aws) */
   readonly aws: { endpoint: string; region: string; credentials: { accessKeyId: string; secretAccessKey: string } };
@@ -105,6 +105,24 @@ export interface Polyqueue {
 
   /** Waits until the queue has no visible, delayed or in-flight messages. */
   awaitIdle(queue: string, options?: Wait): Promise<void>;
+
+  /**
+   * Invokes a Lambda handler with the messages of an SQS queue, as an event source mapping does. Rejects with
+   * CheckFailed if the server cannot reach this process, as from a container or another machine.
+   *
+   * The trigger ends with the test, or at a reset. If it is attached outside a test, as in beforeAll, it lasts until the
+   * file ends or it is stopped.
+   *
+   * The handler returns its result or a promise of it, or declares a third parameter and calls that. Whatever it throws
+   * or rejects with fails the batch and not the test, and is the reason of the events 'invokeFailed'.
+   *
+   * @example await polyqueue.trigger('orders', handler, { batchSize: 5 })
+   */
+  trigger<Event = SqsEvent, Context = LambdaContext>(
+    queue: string,
+    handler: (event: Event, context: Context, callback: (error?: unknown, result?: unknown) => void) => unknown,
+    options?: TriggerOptions,
+  ): Promise<Trigger>;
 
   /**
    * Applies a fault to the next matching request. An action also matches its batch form. The test fails if the fault
@@ -154,7 +172,7 @@ export interface Polyqueue {
 
   /**
    * Waits until no message is in flight, removes messages, faults and snapshots, and returns to real time. Queues are
-   * kept. Resolves to the number of messages that were still in flight when the wait ended.
+   * kept, and the test's triggers end. Resolves to the number of messages that were still in flight when the wait ended.
    */
   reset(): Promise<number>;
 
@@ -173,7 +191,7 @@ export type Source = string | { queue: string } | { topic: string } | { endpoint
 
 export type EventType =
   | 'sent' | 'deduplicated' | 'dropped' | 'received' | 'extended' | 'released'
-  | 'deadLettered' | 'redriven' | 'deleted' | 'expired' | 'purged'
+  | 'deadLettered' | 'redriven' | 'deleted' | 'expired' | 'purged' | 'invokeFailed'
   | 'published' | 'skipped' | 'pushed' | 'pushFailed' | 'pushAbandoned' | 'confirmationFailed';
 
 export interface Wait {
@@ -238,7 +256,7 @@ export interface QueueEvent {
   /** The address of the client that received the message. */
   client?: string;
   deadLetterQueue?: string;
-  /** Why a subscription did not get the message. */
+  /** Why a subscription did not get the message, an invocation failed, or a trigger's filter deleted the message. */
   reason?: string;
 }
 
@@ -312,4 +330,53 @@ export interface Fault {
   awaitHit(options?: Wait & { hits?: number }): Promise<void>;
   /** Ends the fault. */
   remove(): Promise<void>;
+}
+
+export interface TriggerOptions {
+  /** The most messages in an event, 10 by default. More than 10 need a batching window. */
+  batchSize?: number;
+  /** How long to gather a batch, on the account's clock. 0 by default. */
+  batchingWindowSeconds?: number;
+  /** Lets the handler return the batchItemFailures, which alone are kept. */
+  reportBatchItemFailures?: boolean;
+  /** Patterns such as { body: { kind: ['order'] } }, or their JSON. A message that matches none is deleted. */
+  filters?: readonly (object | string)[];
+  /** The most invocations at a time, 5 by default. */
+  concurrency?: number;
+}
+
+export interface Trigger {
+  /** Ends the trigger before its test does. Invocations that are running go on, and their outcome counts. */
+  stop(): Promise<void>;
+}
+
+/** Lambda's event for a batch of messages. A handler may declare the types of @types/aws-lambda instead. */
+export interface SqsEvent {
+  Records: {
+    messageId: string;
+    receiptHandle: string;
+    body: string;
+    md5OfBody: string;
+    attributes: Record<string, string>;
+    messageAttributes: Record<string, { dataType: string; stringValue?: string; binaryValue?: string }>;
+    md5OfMessageAttributes?: string;
+    eventSource: 'aws:sqs';
+    eventSourceARN: string;
+    awsRegion: string;
+  }[];
+}
+
+/** The context of an invocation, with the members that Lambda's runtime for Node gives it. */
+export interface LambdaContext {
+  awsRequestId: string;
+  functionName: string;
+  functionVersion: string;
+  invokedFunctionArn: string;
+  memoryLimitInMB: string;
+  logGroupName: string;
+  logStreamName: string;
+  /** Has no effect. */
+  callbackWaitsForEmptyEventLoop: boolean;
+  /** Returns the real time that is left of 15 minutes. */
+  getRemainingTimeInMillis(): number;
 }

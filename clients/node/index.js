@@ -1,7 +1,7 @@
 'use strict';
 // index.d.ts documents what is exported.
 
-const { CheckFailed, Polyqueue, unfinishedCalls } = require('./lib/client');
+const { CheckFailed, Polyqueue, triggersOf, unfinishedCalls } = require('./lib/client');
 const { isolate, pointAt } = require('./lib/environment');
 const { shared, mainProcess } = require('./lib/main-context');
 const { beforeJestTests, detectRunner } = require('./lib/runners');
@@ -43,11 +43,14 @@ function usePolyqueue(options) {
   shared.fileEnv = process.env;
   mainProcess.prependListener('exit', endFile); // before the server is stopped
 
+  const triggers = triggersOf.get(polyqueue);
+  triggers.setInTest(false);
   let running = 0; // subtests and concurrent tests overlap, and only the last one to end may reset the account
   runner.install({
     testTimeout: TEST_TIMEOUT_MILLIS,
     beforeTest() {
       running++;
+      triggers.setInTest(true);
     },
     async afterTest({ name, failures, explain }) {
       running = Math.max(0, running - 1);
@@ -63,6 +66,7 @@ function usePolyqueue(options) {
         }
       } finally {
         if (last) {
+          triggers.setInTest(false);
           const warnings = await polyqueue.warnings();
           await polyqueue.reset();
           for (const warning of warnings) console.warn(`Polyqueue warning in "${name}": ${warning}`);

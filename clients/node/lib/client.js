@@ -5,6 +5,7 @@
 const { readFileSync } = require('node:fs');
 const { URL, URLSearchParams } = require('node:url');
 const { run, runSync, serverUrl } = require('./bridge');
+const { Triggers } = require('./triggers');
 const { awsVariables } = require('./variables');
 
 const RESPONSE_MILLIS = 120_000;
@@ -15,6 +16,7 @@ const COUNT = ['atLeast', 'exactly', 'wait', 'settle', 'allowPending'];
 const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'raw', 'messageId', 'messageGroup', 'consumerGroup', 'subscription', 'after'];
 const REQUEST = ['queue', 'topic', 'outcome', 'error', 'fault', 'after'];
 const FAULT = ['queue', 'topic', 'error', 'entries', 'delay', 'drop', 'duplicate', 'reorder', 'times', 'probability', 'seed', 'expiresIn'];
+const TRIGGER = ['batchSize', 'batchingWindowSeconds', 'reportBatchItemFailures', 'filters', 'concurrency'];
 /** The options that narrow a check or a fault. Silently dropping one would match more than was meant. */
 const SELECTING = [...EVENT, ...REQUEST, 'endpoint', 'atLeast', 'exactly', 'hits'];
 const DURATIONS = ['wait', 'settle', 'delay', 'expiresIn', 'processingTime', 'resetTimeout', 'by'];
@@ -25,6 +27,8 @@ class CheckFailed extends Error {
 
 /** The responses that each account is waiting for. */
 const unfinished = new WeakMap();
+/** The triggers of each account. */
+const triggersOf = new WeakMap();
 
 class Polyqueue {
   #headers = { 'Content-Type': 'application/json', Accept: 'application/json' };
@@ -40,6 +44,7 @@ class Polyqueue {
     this.#connect(url ?? serverUrl());
     this.#resetTimeout = resetTimeout ?? (process.env.POLYQUEUE_RESET_TIMEOUT || '3s');
     unfinished.set(this, new Set());
+    triggersOf.set(this, new Triggers((...args) => this.#call(...args)));
     const created = isDefault ? this.#callSync('PUT', 'accounts/default', {}, body) : this.#callSync('POST', 'accounts', {}, body);
     for (const name of ['account', 'region', 'accessKeyId', 'secretAccessKey', 'tenancyId']) this[name] = created[name];
     if (isDefault) this.#resetSync();
@@ -112,6 +117,19 @@ class Polyqueue {
     await this.#call('GET', `queues/${encodeURIComponent(queue)}/idle`, this.#waiting(checked(options, ['wait'])));
   }
 
+  async trigger(queue, handler, options) {
+    const { batchSize, batchingWindowSeconds, reportBatchItemFailures, filters = [], concurrency } = checked(options, TRIGGER);
+    if (typeof handler !== 'function') throw new TypeError(`The handler must be a function, but is of the type ${kindOf(handler)}`);
+    if (!Array.isArray(filters)) throw new TypeError('The option filters takes an array of patterns');
+    return await triggersOf.get(this).attach(queue, handler, {
+      BatchSize: batchSize,
+      MaximumBatchingWindowInSeconds: batchingWindowSeconds,
+      FunctionResponseTypes: reportBatchItemFailures ? ['ReportBatchItemFailures'] : undefined,
+      FilterCriteria: filters.length > 0 ? { Filters: filters.map((Pattern) => ({ Pattern })) } : undefined,
+      concurrency,
+    });
+  }
+
   async inject(...args) {
     const [action, options] = textAndOptions(args);
     const { id } = await this.#call('POST', 'faults', {}, { action, ...checked(options, FAULT) });
@@ -160,7 +178,10 @@ class Polyqueue {
   }
 
   async reset() {
-    return (await this.#call('POST', 'reset', { wait: this.#resetTimeout })).inFlight;
+    await triggersOf.get(this).beforeReset();
+    const { inFlight } = await this.#call('POST', 'reset', { wait: this.#resetTimeout });
+    await triggersOf.get(this).afterReset();
+    return inFlight;
   }
 
   async report() {
@@ -173,6 +194,7 @@ class Polyqueue {
 
   close() {
     if (this.#closed) return;
+    triggersOf.get(this).closeListeners();
     if (this.account === 'default') this.#resetSync();
     else this.#callSync('DELETE', `accounts/${this.account}`);
     this.#closed = true;
@@ -292,4 +314,4 @@ function requestQuery(action, { fault, ...others }) {
   return { action, ...others, fault: fault?.id };
 }
 
-module.exports = { CheckFailed, Polyqueue, unfinishedCalls };
+module.exports = { CheckFailed, Polyqueue, triggersOf, unfinishedCalls };

@@ -12,8 +12,8 @@ const OVERRIDING = new RegExp(
     '|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)$',
 );
 /** Keys that AWS refuses, and a closed port. */
-const NO_ACCOUNT = awsVariables({ endpoint: 'http://127.0.0.1:1', accessKeyId: 'polyqueue-dummy', secretAccessKey: 'polyqueue-dummy' });
-const AWS_QUEUE_HOST = /(^|\.)(sqs|sns|queue)(-fips)?\.(.+\.)?(amazonaws\.com(\.cn)?|api\.aws)$/;
+const NO_ACCOUNT = { endpoint: 'http://127.0.0.1:1', accessKeyId: 'polyqueue-dummy', secretAccessKey: 'polyqueue-dummy' };
+const AWS_QUEUE_HOST = /(^|\.)(sqs|sns|queue|lambda)(-fips)?\.(.+\.)?(amazonaws\.com(\.cn)?|api\.aws)$/;
 
 /**
  * Keeps AWS SDKs away from AWS while there is no account, in this process and its children. This lasts as long as the
@@ -22,12 +22,13 @@ const AWS_QUEUE_HOST = /(^|\.)(sqs|sns|queue)(-fips)?\.(.+\.)?(amazonaws\.com(\.
  */
 function isolate() {
   shared.releaseProcess?.();
+  const variables = awsVariables(NO_ACCOUNT);
   if (process.env === mainProcess.env) {
-    redirectProcess(NO_ACCOUNT);
+    redirectProcess(variables);
     return () => {};
   }
-  redirect(process.env, NO_ACCOUNT);
-  const restore = redirectProcess(NO_ACCOUNT);
+  redirect(process.env, variables);
+  const restore = redirectProcess(variables);
   shared.releaseProcess = () => {
     shared.releaseProcess = undefined;
     restore();

@@ -1,7 +1,7 @@
 'use strict';
 
 // The same two patterns as in the server's launcher
-const CHOOSABLE = /^POLYQUEUE_.*(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*/;
+const CHOOSABLE = /^POLYQUEUE_.*(AWS|SQS|SNS|LAMBDA|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*/;
 const NEVER_CHOSEN = /KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$/;
 
 /** The server settings that a run has chosen, as a sorted list of NAME=value. */

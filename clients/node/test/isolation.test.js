@@ -111,8 +111,8 @@ describe('isolation', { concurrency: 2 }, () => {
         await new (require('@aws-sdk/client-sqs').SQS)().listQueues();
         await polyqueue.expectRequest('ListQueues');
         assert.deepEqual(
-          ['', '_S3', '_SNS', '_STS'].map((service) => process.env['AWS_ENDPOINT_URL' + service]),
-          ['https://all.example', 'https://s3.example', polyqueue.endpoint, polyqueue.endpoint],
+          ['', '_S3', '_SNS', '_STS', '_LAMBDA'].map((service) => process.env['AWS_ENDPOINT_URL' + service]),
+          ['https://all.example', 'https://s3.example', polyqueue.endpoint, polyqueue.endpoint, 'https://all.example'],
         );
       });`;
     const endpoints = {
@@ -122,5 +122,15 @@ describe('isolation', { concurrency: 2 }, () => {
     };
 
     assert.deepEqual(await requestsToAws(t, ['a.js'], { 'a.js': file }, { ...KEYS, ...endpoints }), []);
+  });
+
+  test("keeps the user's endpoint for Lambda, and refuses the host of the real one", async (t) => {
+    const file = `
+      const assert = require('node:assert');
+      require('polyqueue-test').usePolyqueue();
+      assert.equal(process.env.AWS_ENDPOINT_URL_LAMBDA, 'https://lambda.example');
+      assert.throws(() => require('node:https').request('https://lambda.us-east-1.amazonaws.com'), /refused a request/);`;
+
+    assert.deepEqual(await requestsToAws(t, ['a.js'], { 'a.js': file }, { ...KEYS, AWS_ENDPOINT_URL_LAMBDA: 'https://lambda.example' }), []);
   });
 });

@@ -9,30 +9,30 @@ const RUNNERS = {
   Jest: {
     args: [JEST, '--testTimeout=200'],
     files: {
-      'a.test.js': `require('./scenario.cjs')(require('polyqueue-test').${USE}, { test, afterEach, afterAll });`,
+      'a.test.js': `require('./scenario.cjs')(require('polyqueue-test').${USE}, { test, beforeAll, afterEach, afterAll });`,
     },
-    summary: /Tests: +4 failed, 5 passed/,
+    summary: /Tests: +4 failed, 7 passed/,
   },
   Vitest: {
     args: [VITEST, 'run', '--testTimeout=200'],
     files: {
       'a.test.mjs': `
-        import { test, afterEach, afterAll } from 'vitest';
+        import { test, beforeAll, afterEach, afterAll } from 'vitest';
         import { usePolyqueue } from 'polyqueue-test';
-        require('./scenario.cjs')(${USE}, { test, afterEach, afterAll });`,
+        require('./scenario.cjs')(${USE}, { test, beforeAll, afterEach, afterAll });`,
     },
-    summary: /Tests +4 failed \| 5 passed/,
+    summary: /Tests +4 failed \| 7 passed/,
   },
   'node:test': {
     args: ['--test', '--test-reporter=spec', 'a.test.mjs'],
     files: {
       'a.test.mjs': `
-        import { test, afterEach, after } from 'node:test';
+        import { test, before, afterEach, after } from 'node:test';
         import { usePolyqueue } from 'polyqueue-test';
         import scenario from './scenario.cjs';
-        scenario(${USE}, { test, afterEach, afterAll: after });`,
+        scenario(${USE}, { test, beforeAll: before, afterEach, afterAll: after });`,
     },
-    summary: /pass 5\n. fail 4\n/,
+    summary: /pass 7\n. fail 4\n/,
   },
 };
 
@@ -105,6 +105,10 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
         const fault = await polyqueue.inject('DeleteMessage', { queue: 'orders', error: true });
         await polyqueue.expectRequest({ fault, exactly: 1 });
         export const body: string | undefined = (await polyqueue.expect('invoices', 'sent', { fields: { id: 1 } }))[0].body;
+        const trigger = await polyqueue.trigger('orders', (event, context) => event.Records[0].body + context.awsRequestId, { batchSize: 5 });
+        await trigger.stop();
+        type Handler = (event: { own: 1 }, context: { done(): void }, callback: (error?: Error | null, result?: string) => void) => void;
+        await polyqueue.trigger('orders', (() => {}) as Handler);
         // @ts-expect-error
         await polyqueue.expect('invoices', 'snet');`,
     });

@@ -3,7 +3,8 @@ and provides tools to move its clock, inject faults and check what happened to i
 """
 
 from .client import CheckFailed, Fault, Polyqueue, PolyqueueWarning
+from .trigger import LambdaContext, Trigger
 
-__all__ = ["CheckFailed", "Fault", "Polyqueue", "PolyqueueWarning"]
+__all__ = ["CheckFailed", "Fault", "LambdaContext", "Polyqueue", "PolyqueueWarning", "Trigger"]
 
 pytest_plugins = ["pytest_polyqueue.plugin"]

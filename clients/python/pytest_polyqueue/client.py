@@ -7,9 +7,11 @@ import http.client
 import json
 import os
 import urllib.parse
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Literal
+
+from .trigger import Handler, Trigger
 
 __tracebackhide__ = True  # pytest shows the line of the test, not those of this module
 
@@ -21,6 +23,16 @@ Json = dict[str, Any]
 RESPONSE_SECONDS = 120
 LONGEST_WAIT_SECONDS = 600  # the server's limit
 ENDPOINT_VARIABLES = ("AWS_ENDPOINT_URL_SQS", "AWS_ENDPOINT_URL_SNS", "AWS_ENDPOINT_URL_STS")
+# Repeats the value that this package has given AWS_ENDPOINT_URL_LAMBDA, to tell it from a value of the user
+LAMBDA_MARK = "_POLYQUEUE_LAMBDA_URL"
+
+
+def endpoint_variables(endpoint: str) -> dict[str, str]:
+    """The variables that point SQS, SNS and STS at an endpoint, and Lambda unless the user has an endpoint for it."""
+    variables = dict.fromkeys(ENDPOINT_VARIABLES, endpoint)
+    if os.environ.get("AWS_ENDPOINT_URL_LAMBDA") in (None, "", os.environ.get(LAMBDA_MARK)):
+        variables["AWS_ENDPOINT_URL_LAMBDA"] = variables[LAMBDA_MARK] = os.environ.get("AWS_ENDPOINT_URL") or endpoint
+    return variables
 
 
 class CheckFailed(AssertionError):
@@ -73,6 +85,7 @@ class Polyqueue:
         if account not in (None, "default"):
             raise ValueError(f'account is {account!r}, but can only be "default"')
         self._server = _Connection(url)
+        self._triggers: list[Trigger] = []
         self._timeout = os.environ.get("POLYQUEUE_TIMEOUT") or "10s"
         self._reset_timeout = _first(reset_timeout, os.environ.get("POLYQUEUE_RESET_TIMEOUT") or "3s")
         body = {"queues": Path(queues).read_text(encoding="utf-8") if queues else None}
@@ -99,9 +112,9 @@ class Polyqueue:
 
     @property
     def environment(self) -> dict[str, str]:
-        """The environment variables that point SQS, SNS and STS at this account and hide the user's own credentials."""
+        """The variables that point SQS, SNS, STS and Lambda at this account and hide the user's own credentials."""
         return {
-            **dict.fromkeys(ENDPOINT_VARIABLES, self.endpoint),
+            **endpoint_variables(self.endpoint),
             "AWS_ACCESS_KEY_ID": self.access_key_id,
             "AWS_SECRET_ACCESS_KEY": self.secret_access_key,
             "AWS_REGION": self.region,
@@ -193,9 +206,9 @@ class Polyqueue:
 
         Args:
             queue: the queue's name.
-            type: sent, deduplicated, dropped, received, extended, released, deadLettered, redriven, deleted, expired
-                or purged; for topics published, deduplicated, skipped, pushed, pushFailed, pushAbandoned or
-                confirmationFailed. Separate several with commas.
+            type: sent, deduplicated, dropped, received, extended, released, deadLettered, redriven, deleted, expired,
+                purged or invokeFailed; for topics published, deduplicated, skipped, pushed, pushFailed, pushAbandoned
+                or confirmationFailed. Separate several with commas.
             criteria: ``fields`` (values in a JSON body by path, such as ``{"customer.id": 7}``), ``attributes``,
                 ``body``, ``body_contains``, ``message_id``, ``message_group``, ``consumer_group``, ``topic``,
                 ``subscription`` (its name, ARN or endpoint, or the name of its queue), and ``after`` (the ``number`` of
@@ -235,6 +248,54 @@ class Polyqueue:
     def await_idle(self, queue: str, *, wait: Duration | None = None) -> None:
         """Waits until the queue has no visible, delayed or in-flight messages."""
         self._call("GET", f"queues/{_quote(queue)}/idle", wait=self._wait(wait))
+
+    # Functions
+
+    def trigger(
+        self,
+        queue: str,
+        handler: Handler,
+        *,
+        batch_size: int | None = None,
+        batching_window_seconds: int | None = None,
+        report_batch_item_failures: bool = False,
+        filters: Sequence[Mapping[str, object] | str] | None = None,
+        concurrency: int | None = None,
+    ) -> Trigger:
+        """Invokes a Lambda handler with the messages of an SQS queue, as an event source mapping does.
+
+        ``trigger("orders", handler, batch_size=5)``
+
+        The trigger ends with the test, or at a :meth:`reset`. If a fixture of a class, module or session attaches it,
+        it lasts as long as that fixture. The handler runs in threads of this process. Whatever it raises, even a failed
+        ``assert``, fails the batch and not the test, and is the ``reason`` of the events "invokeFailed".
+
+        Args:
+            queue: the queue's name.
+            handler: a function of Lambda's event and context.
+            batch_size: the most messages in an event, 10 by default. More than 10 need a batching window.
+            batching_window_seconds: how long to gather a batch, on the account's clock. 0 by default.
+            report_batch_item_failures: lets the handler return the ``batchItemFailures``, which alone are kept.
+            filters: patterns such as ``{"body": {"kind": ["order"]}}``. A message that matches none is deleted.
+            concurrency: the most invocations at a time, 5 by default.
+
+        Raises:
+            CheckFailed: if the server cannot reach this process, as from a container or another machine.
+        """
+        if not callable(handler):
+            raise TypeError(f"handler must be a function, not {handler.__class__.__name__}")
+        if isinstance(filters, str | Mapping):
+            raise TypeError("filters must be a list of patterns")
+        members = {
+            "BatchSize": batch_size,
+            "MaximumBatchingWindowInSeconds": batching_window_seconds,
+            "FunctionResponseTypes": ["ReportBatchItemFailures"] if report_batch_item_failures else None,
+            "FilterCriteria": {"Filters": [{"Pattern": pattern} for pattern in filters]} if filters else None,
+            "concurrency": concurrency,
+        }
+        trigger = Trigger(self._call, f"queues/{_quote(queue)}/triggers", members, handler)
+        self._triggers.append(trigger)
+        return trigger
 
     # Faults
 
@@ -357,9 +418,17 @@ class Polyqueue:
     def reset(self) -> int:
         """Waits until no message is in flight, removes messages, faults and snapshots, and returns to real time.
 
-        Queues are kept. Returns the number of messages that were still in flight when the wait ended.
+        Queues are kept, and the test's triggers end. Returns the number of messages that were still in flight when the
+        wait ended.
         """
-        return int(self._call("POST", "reset", wait=_duration(self._reset_timeout))["inFlight"])
+        for trigger in self._triggers:
+            if not trigger._outlives_tests:
+                trigger.stop()
+        self._triggers = [trigger for trigger in self._triggers if not trigger._stopped]
+        in_flight = int(self._call("POST", "reset", wait=_duration(self._reset_timeout))["inFlight"])
+        for trigger in self._triggers:  # the server has removed them too
+            trigger._attach()
+        return in_flight
 
     def report(self) -> str:
         """Returns the latest events and requests, and a link to the console. A failed test shows this."""
@@ -371,6 +440,8 @@ class Polyqueue:
 
     def close(self) -> None:
         """Deletes the account, or resets the default accounts. The fixtures call this."""
+        for trigger in self._triggers:
+            trigger.stop()
         if self.account == "default":
             self._call("POST", "reset", wait="0s")
         else:

@@ -1,6 +1,7 @@
 """Points AWS SDKs at an account, and keeps them away from AWS while there is none, in this process and its children."""
 
 import contextlib
+import copy
 import gc
 import os
 import re
@@ -12,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from .client import ENDPOINT_VARIABLES, Polyqueue
+from .client import LAMBDA_MARK, Polyqueue, endpoint_variables
 
 # The variables that would select other credentials, or make SDKs ignore our endpoints
 OVERRIDING = re.compile(
@@ -29,6 +30,7 @@ DUMMY_KEYS = {
 # Port 1 is closed. The path is a hint for whoever reads the SDK's error, which quotes the URL
 DEAD_ENDPOINT = "http://127.0.0.1:1/pytest-polyqueue-has-no-account-yet"
 AWS_ENDPOINT = re.compile(r".*\.(amazonaws\.com(\.cn)?|api\.aws)/?")
+SIGNED_FOR_LAMBDA = re.compile(r"/(?P<region>[a-z0-9-]+)/lambda/aws4_request")
 
 
 @contextlib.contextmanager
@@ -44,9 +46,8 @@ def dummy_keys() -> contextlib.AbstractContextManager[None]:
 
 
 def dead_endpoints() -> contextlib.AbstractContextManager[None]:
-    """Makes SQS, SNS and STS calls fail."""
-    endpoints = dict.fromkeys(ENDPOINT_VARIABLES, DEAD_ENDPOINT)
-    return _variables(endpoints | _proxy_exception(DEAD_ENDPOINT))
+    """Makes SQS, SNS, STS and Lambda calls fail."""
+    return _variables(endpoint_variables(DEAD_ENDPOINT) | _proxy_exception(DEAD_ENDPOINT))
 
 
 @contextlib.contextmanager
@@ -102,6 +103,29 @@ def keeping_keys_under_moto() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         if moto := sys.modules.get("moto.core.config"):
             patch.setitem(moto.default_user_config["core"], "mock_credentials", False)
+        yield
+
+
+@contextlib.contextmanager
+def leaving_lambda_to_moto() -> Iterator[None]:
+    """Lets ``mock_aws`` answer the Lambda calls that this plugin has redirected. moto knows only Amazon's hosts.
+
+    It works on requests and not on variables, because a client may be older than the mock.
+    """
+    stubber: Any = getattr(sys.modules.get("moto.core.models"), "botocore_stubber", None)
+    process_request: Any = getattr(stubber, "process_request", None)
+
+    def process_as_for_amazon(request: Any) -> object:
+        signed = SIGNED_FOR_LAMBDA.search(str(request.headers.get("Authorization")))
+        for endpoint in (DEAD_ENDPOINT, os.environ.get(LAMBDA_MARK)):
+            if signed and endpoint and request.url.startswith(f"{endpoint}/"):
+                request = copy.copy(request)  # botocore sends the original if moto passes it through
+                request.url = f"https://lambda.{signed['region']}.amazonaws.com{request.url.removeprefix(endpoint)}"
+        return process_request(request)
+
+    with pytest.MonkeyPatch.context() as patch:
+        if process_request:
+            patch.setattr(stubber, "process_request", process_as_for_amazon)
         yield
 
 

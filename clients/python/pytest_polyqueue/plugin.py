@@ -17,11 +17,13 @@ from .environment import (
     dead_endpoints,
     dummy_keys,
     keeping_keys_under_moto,
+    leaving_lambda_to_moto,
     pointing_at,
     refusing_calls,
 )
 from .server import Server
 from .settings import chosen_settings
+from .trigger import Trigger
 
 # Tells the workers of pytest-xdist the settings of the server that they inherit
 APPLIED_SETTINGS = "_POLYQUEUE_APPLIED"
@@ -142,6 +144,9 @@ class Run:
         if self._session_account:
             self._cleanup.enter_context(pointing_at(self._session_account))
 
+    def session_triggers(self) -> set[Trigger]:
+        return set(self._session_account._triggers if self._session_account else ())
+
 
 ENDED_RUNS: list[Run] = []  # collecting them as garbage would turn their switches off
 RUN = pytest.StashKey[Run]()
@@ -226,6 +231,27 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
     run.isolate()
     with keeping_keys_under_moto(), refusing_calls(run.foreign_clients):
         return (yield)
+
+
+@pytest.hookimpl(wrapper=True, specname="pytest_runtest_protocol")
+def pytest_runtest_protocol_with_moto() -> Generator[None, object, object]:
+    """Applies to every test, because one without Polyqueue may use a client that was created at import."""
+    with leaving_lambda_to_moto():
+        return (yield)
+
+
+@pytest.hookimpl(wrapper=True, specname="pytest_fixture_setup")
+def pytest_fixture_setup_with_triggers(request: pytest.FixtureRequest) -> Generator[None, object, object]:
+    """Lets a trigger last as long as the class, module or session fixture that attaches it."""
+    if request.scope == "function":
+        return (yield)
+    run = request.config.stash[RUN]
+    earlier = run.session_triggers()
+    result = yield
+    for trigger in run.session_triggers() - earlier:
+        trigger._outlives_tests = True
+        request.addfinalizer(trigger.stop)
+    return result
 
 
 @pytest.hookimpl(wrapper=True)

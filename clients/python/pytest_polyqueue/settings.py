@@ -6,7 +6,7 @@ import re
 import pytest
 
 # The same two patterns as in the server's launcher
-CHOOSABLE = re.compile("POLYQUEUE_.*(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*")
+CHOOSABLE = re.compile("POLYQUEUE_.*(AWS|SQS|SNS|LAMBDA|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*")
 NEVER_CHOSEN = re.compile("KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$")
 
 

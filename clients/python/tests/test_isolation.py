@@ -293,3 +293,47 @@ def test_moto_has_s3_while_sqs_uses_the_account(project, aws, account):
     project.runpytest_subprocess().assert_outcomes(passed=3)
 
     assert aws == []
+
+
+@pytest.mark.parametrize("variable", ["AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_LAMBDA"])
+def test_lambda_keeps_an_endpoint_of_the_user(project, monkeypatch, variable):
+    monkeypatch.setenv(variable, "http://lambda.example")
+    project.makepyfile(
+        """
+        import boto3
+
+        def test(polyqueue):
+            assert boto3.client("lambda").meta.endpoint_url == "http://lambda.example"
+        """
+    )
+
+    project.runpytest_subprocess().assert_outcomes(passed=1)
+
+
+@pytest.mark.parametrize("account", ["per-test", "shared"])
+def test_lambda_uses_the_account_except_under_moto(project, aws, account):
+    project.makeini(f"{QUEUE_FILE}\npolyqueue_account = {account}")
+    project.makepyfile(
+        """
+        import boto3, pytest
+        from moto import mock_aws
+
+        imported = boto3.client("lambda")
+
+        def test_redirected(polyqueue):
+            polyqueue.trigger("orders", print)
+            assert len(boto3.client("lambda").list_event_source_mappings()["EventSourceMappings"]) == 1
+
+        @mock_aws
+        def test_mocked(polyqueue):
+            assert boto3.client("lambda").list_layers()["Layers"] == []  # which Polyqueue would refuse
+
+        @mock_aws
+        def test_mocked_without_polyqueue():
+            assert imported.list_layers()["Layers"] == []
+        """
+    )
+
+    project.runpytest_subprocess().assert_outcomes(passed=3)
+
+    assert aws == []

@@ -5,12 +5,13 @@ const { writeFileSync } = require('node:fs');
 const { SNS } = require('@aws-sdk/client-sns');
 const { SQS } = require('@aws-sdk/client-sqs');
 
-module.exports = (polyqueue, { test, afterEach, afterAll }) => {
+module.exports = (polyqueue, { test, beforeAll, afterEach, afterAll }) => {
   const sqs = new SQS();
   const QueueUrl = polyqueue.queueUrl('orders');
   const send = (MessageBody) => sqs.sendMessage({ QueueUrl, MessageBody });
   let checkAfterTest;
 
+  beforeAll(() => polyqueue.trigger('payments.fifo', () => {}));
   afterEach(async () => {
     const check = checkAfterTest;
     checkAfterTest = undefined;
@@ -26,6 +27,14 @@ module.exports = (polyqueue, { test, afterEach, afterAll }) => {
       await send('one');
       await polyqueue.expect('orders', { exactly: 1 });
     });
+
+    test(`a trigger ends with its test, unless it is from outside ${time}`, async () => {
+      await send('one');
+      await polyqueue.expectNone('orders', 'received', { allowPending: true });
+      await new Promise((resolve, reject) => polyqueue.trigger('orders', resolve).catch(reject));
+      await sqs.sendMessage({ QueueUrl: polyqueue.queueUrl('payments.fifo'), MessageBody: `${time}`, MessageGroupId: 'eu' });
+      await polyqueue.awaitIdle('payments.fifo', { wait: '30s' });
+    });
   }
 
   test('a child process has the variables', () => {
@@ -33,6 +42,7 @@ module.exports = (polyqueue, { test, afterEach, afterAll }) => {
     assert.match(variables, new RegExp(`AWS_ACCESS_KEY_ID=${polyqueue.account}`));
     assert.doesNotMatch(variables, /AWS_PROFILE/);
     assert.ok(variables.includes(`AWS_ENDPOINT_URL_SQS=${polyqueue.endpoint}\n`));
+    assert.ok(variables.includes(`AWS_ENDPOINT_URL_LAMBDA=${polyqueue.endpoint}\n`));
   });
 
   test('a hook of the file runs before the reset', async () => {

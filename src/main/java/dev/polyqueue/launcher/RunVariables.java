@@ -25,7 +25,7 @@ record RunVariables(Map<String, String> all) {
      * refuses them. Each test client has the same two patterns, for containers.
      */
     static final Pattern CHOOSABLE =
-            Pattern.compile("POLYQUEUE_.*(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*");
+            Pattern.compile("POLYQUEUE_.*(AWS|SQS|SNS|LAMBDA|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*");
 
     static final Pattern NEVER_CHOSEN = Pattern.compile("KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$");
 

@@ -1,8 +1,10 @@
 package dev.polyqueue.clients;
 
 import static dev.polyqueue.junit.Events.deleted;
+import static dev.polyqueue.junit.Events.received;
 import static dev.polyqueue.junit.Events.sent;
 import static dev.polyqueue.junit.FaultSpec.error;
+import static dev.polyqueue.junit.TriggerSpec.handler;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -68,6 +70,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sns.SnsClientBuilder;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -108,6 +111,10 @@ final class ExtensionSamples {
                 OtherServices.class);
         System.out.println("access key afterwards: " + System.getProperty("aws.accessKeyId"));
         run(FirstInContext.class, SecondInContext.class);
+        run(TriggeredForTheClass.class);
+        run(TriggeredForATest.class);
+        System.setProperty("aws.endpointUrlLambda", "http://lambda.example");
+        run(OwnLambdaEndpoint.class);
         run(InitializedEarly.class);
         run(WithCachedContext.class);
         run(Unrelated.class);
@@ -477,6 +484,61 @@ final class ExtensionSamples {
     static class FirstInContext extends InContext {}
 
     static class SecondInContext extends InContext {}
+
+    /** Its subclasses share a context, whose account outlives each of them. */
+    @PolyqueueTest(queues = QUEUES)
+    @SpringJUnitConfig(OwnCredentials.class)
+    abstract static class Triggered {
+
+        static void send(Polyqueue polyqueue) {
+            withDefaults()
+                    .build()
+                    .sendMessage(
+                            send -> send.queueUrl(polyqueue.queueUrl("orders")).messageBody("42"));
+        }
+    }
+
+    static class TriggeredForTheClass extends Triggered {
+
+        @BeforeAll
+        static void attach(Polyqueue polyqueue) {
+            polyqueue.trigger("orders", handler((event, context) -> "done"));
+        }
+
+        @RepeatedTest(2)
+        void isTriggered(Polyqueue polyqueue) {
+            send(polyqueue);
+            polyqueue.awaitIdle("orders", Duration.ofMinutes(1));
+        }
+    }
+
+    static class TriggeredForATest extends Triggered {
+
+        @RepeatedTest(2)
+        void findsNoEarlierTrigger(Polyqueue polyqueue) {
+            send(polyqueue);
+            polyqueue.expectNone(received("orders").allowPending());
+
+            polyqueue.trigger("orders", handler((event, context) -> "done"));
+
+            polyqueue.awaitIdle("orders", Duration.ofMinutes(1));
+            LambdaClient lambda = LambdaClient.builder()
+                    .httpClientBuilder(UrlConnectionHttpClient.builder())
+                    .build();
+            assertThat(System.getProperty("aws.endpointUrlLambda"))
+                    .isEqualTo(polyqueue.endpoint().toString());
+            assertThat(lambda.listEventSourceMappings().eventSourceMappings()).hasSize(1);
+        }
+    }
+
+    @PolyqueueTest
+    static class OwnLambdaEndpoint {
+
+        @Test
+        void isKept() {
+            assertThat(System.getProperty("aws.endpointUrlLambda")).isEqualTo("http://lambda.example");
+        }
+    }
 
     static class OwnCredentials {
 

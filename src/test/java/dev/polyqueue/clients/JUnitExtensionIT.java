@@ -118,6 +118,12 @@ class JUnitExtensionIT {
     }
 
     @Test
+    void aTriggerEndsWithItsTestOrClass() {
+        assertPassed("TriggeredForTheClass", 2);
+        assertPassed("TriggeredForATest", 2);
+    }
+
+    @Test
     void onlySqsAndSnsAreRedirectedIfTheApplicationHasAnotherEmulator() {
         assertPassed("OtherEmulator", 2);
     }
@@ -125,6 +131,7 @@ class JUnitExtensionIT {
     @Test
     void otherServicesKeepTheirEndpointsAndGetDummyKeys() {
         assertPassed("OtherServices", 1);
+        assertPassed("OwnLambdaEndpoint", 1);
     }
 
     @Test

@@ -53,7 +53,7 @@ class RunVariablesTest {
         assertThat(run.settings().keySet())
                 .contains("POLYQUEUE_SQS_STRICT", "POLYQUEUE_SNS_ENFORCE_QUEUE_POLICIES", "POLYQUEUE_AWS_LENIENT")
                 .containsExactlyInAnyOrderElementsOf(all.keySet().stream()
-                        .filter(name -> name.matches("POLYQUEUE_(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY)_.*"))
+                        .filter(name -> name.matches("POLYQUEUE_(AWS|SQS|SNS|LAMBDA|OCI|MNS|PUSH|HISTORY|MEMORY)_.*"))
                         .filter(name -> !name.matches(".*_(KEYS_.*|PUBLIC_BASE_URL|CORS_ORIGINS)"))
                         .toList());
         assertThat(run.ofKeptServer()).isEqualTo(run.settings());

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Points SQS, SNS and STS clients with default configuration at an account. Other services keep their endpoints and get
- * only the dummy keys.
+ * Points SQS, SNS and STS clients with default configuration at an account. So it does with Lambda, unless the user has
+ * an endpoint for it. Other services keep their endpoints and get only the dummy keys.
  *
  * <p>Several accounts can exist at once, because an application keeps its account while other tests run. The properties
  * describe the most recently selected account that still exists. While only unrelated tests are running, the user's own
@@ -22,6 +23,8 @@ final class AwsSystemProperties {
 
     private static final List<String> ENDPOINTS =
             List.of("aws.endpointUrlSqs", "aws.endpointUrlSns", "aws.endpointUrlSts");
+
+    private static final String LAMBDA_ENDPOINT = "aws.endpointUrlLambda";
 
     /** An unresolvable host whose name is advice, because the SDK's error message quotes it. */
     private static final String NO_ACCOUNT = "http://add-a-polyqueue-parameter-to-beforeall.invalid";
@@ -58,6 +61,7 @@ final class AwsSystemProperties {
     private static Map<String, @Nullable String> values(String endpoint, String accessKey, String secret) {
         Map<String, @Nullable String> values = new HashMap<>();
         ENDPOINTS.forEach(name -> values.put(name, endpoint));
+        values.put(LAMBDA_ENDPOINT, endpoint);
         values.put("aws.ignoreConfiguredEndpointUrls", "false");
         values.put("aws.accessKeyId", accessKey);
         values.put("aws.secretAccessKey", secret);
@@ -94,7 +98,13 @@ final class AwsSystemProperties {
 
     private static void update() {
         boolean suspended = redirectedTests.isEmpty() && !unrelatedTests.isEmpty();
-        Map<String, @Nullable String> values = suspended || selected.isEmpty() ? Map.of() : selected.element().values;
+        Map<String, @Nullable String> values = new HashMap<>();
+        if (!suspended && !selected.isEmpty()) {
+            values.putAll(selected.element().values);
+        }
+        if (userHasLambdaEndpoint()) {
+            values.remove(LAMBDA_ENDPOINT);
+        }
         values.forEach((name, value) -> {
             replaced.put(name, new Replacement(original(name), value));
             set(name, value);
@@ -105,6 +115,15 @@ final class AwsSystemProperties {
                 replaced.remove(name);
             }
         }
+    }
+
+    private static boolean userHasLambdaEndpoint() {
+        return Stream.of(
+                        original(LAMBDA_ENDPOINT),
+                        System.getProperty("aws.endpointUrl"),
+                        System.getenv("AWS_ENDPOINT_URL_LAMBDA"),
+                        System.getenv("AWS_ENDPOINT_URL"))
+                .anyMatch(endpoint -> endpoint != null && !endpoint.isEmpty());
     }
 
     /** The user's value, which a static initializer may have set after the property was replaced. */

@@ -95,6 +95,11 @@ public final class Events {
         return inQueue(queue).type("dropped");
     }
 
+    /** A Lambda function was invoked with a message, and failed. {@link MessageEvent#reason} quotes its error. */
+    public static Events invokeFailed(String queue) {
+        return inQueue(queue).type("invokeFailed");
+    }
+
     /** A message was published to the topic. */
     public static Events published(String topic) {
         return inTopic(topic).type("published");

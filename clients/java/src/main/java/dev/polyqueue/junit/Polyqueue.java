@@ -34,12 +34,14 @@ public final class Polyqueue {
     private final TestTools tools;
     private final JsonObject details;
     private final String resetTimeout;
+    private final Triggers triggers;
     private @Nullable OciConfig ociConfig;
 
     Polyqueue(URI server, JsonObject details, String resetTimeout) {
         this.tools = new TestTools(server, details.getString("account"));
         this.details = details;
         this.resetTimeout = resetTimeout;
+        this.triggers = new Triggers(tools);
     }
 
     /**
@@ -277,6 +279,24 @@ public final class Polyqueue {
     }
 
     /**
+     * Invokes a Lambda handler with the messages of an SQS queue, as an event source mapping does:
+     * {@code trigger("orders", handler(new Billing()).batchSize(5))}.
+     *
+     * <p>The trigger ends with the test, or at a {@link #reset}. If it is attached for a whole class, as in a
+     * {@code @BeforeAll} method, it ends with that class. The handler runs in threads of this JVM. Whatever it throws,
+     * even a failed assertion, fails the batch and not the test, and is the reason of {@link Events#invokeFailed}.
+     *
+     * @throws AssertionError if the server cannot reach this JVM, as from a container or another machine
+     */
+    public Trigger trigger(String queue, TriggerSpec trigger) {
+        return triggers.attach(queue, trigger);
+    }
+
+    Triggers triggers() {
+        return triggers;
+    }
+
+    /**
      * Applies a fault to the account's next matching requests. The test fails at its end if the fault hit no request.
      */
     public Fault inject(FaultSpec fault) {
@@ -360,7 +380,7 @@ public final class Polyqueue {
 
     /**
      * Ends all faults, waits until no message is in flight, removes all messages and snapshots, and returns the clock
-     * to real time. Queues are kept. Later checks see nothing from before.
+     * to real time. Queues are kept, and the test's triggers end. Later checks see nothing from before.
      *
      * @see PolyqueueTest#resetTimeout
      */
@@ -382,7 +402,10 @@ public final class Polyqueue {
     }
 
     private int reset(String timeout) {
-        return tools.send("POST", "reset", Map.of("wait", timeout), Map.of()).getInt("inFlight");
+        triggers.beforeReset();
+        JsonObject result = tools.send("POST", "reset", Map.of("wait", timeout), Map.of());
+        triggers.afterReset();
+        return result.getInt("inFlight");
     }
 
     /**
@@ -391,6 +414,7 @@ public final class Polyqueue {
      */
     public void deleteAccount() {
         deleteOciConfig();
+        triggers.closeAll();
         if (account().equals(DEFAULT_ACCOUNTS)) {
             reset(Duration.ZERO);
         } else {

@@ -50,6 +50,16 @@ final class PolyqueueExtension
      */
     private record Use(ManagedAccount account, boolean shared) {}
 
+    /** Ends a trigger with the store of its class. */
+    @SuppressWarnings("deprecation") // before 5.13, JUnit closes only a CloseableResource
+    private record ClassTrigger(Trigger trigger) implements AutoCloseable, Store.CloseableResource {
+
+        @Override
+        public void close() {
+            trigger.close();
+        }
+    }
+
     /** Uses the test method's context, so that constructors and field initializers already see their test's account. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
@@ -174,8 +184,22 @@ final class PolyqueueExtension
         return use == null || use.account.isClosed() ? null : use;
     }
 
-    /** Returns the account of a test or class, creating it if necessary. */
+    /**
+     * Returns the account of a test or class, creating it if necessary. The triggers that are attached from now on
+     * belong to that test or class.
+     */
     private static Use find(ExtensionContext context) {
+        Use use = findAccount(context);
+        Triggers triggers = use.account.polyqueue().triggers();
+        if (context.getTestMethod().isPresent()) {
+            triggers.enterTest();
+        } else {
+            triggers.enterClass(trigger -> store(context).put(trigger, new ClassTrigger(trigger)));
+        }
+        return use;
+    }
+
+    private static Use findAccount(ExtensionContext context) {
         AccountScope scope = scope(context);
         if (scope == AccountScope.SPRING_CONTEXT) {
             return new Use(SpringAccount.of(context), true);

@@ -54,7 +54,8 @@ public @interface PolyqueueTest {
      * Whether to set {@code aws.endpointUrlSqs}, {@code aws.endpointUrlSns}, {@code aws.endpointUrlSts},
      * {@code aws.region}, {@code aws.accessKeyId} and {@code aws.secretAccessKey} while the class runs, for clients
      * such as {@code SqsClient.create()}. A JVM has only one set of system properties, so turn this off for tests that
-     * should run in parallel. With Quarkus and Micronaut, they are always set.
+     * should run in parallel. With Quarkus and Micronaut, they are always set. {@code aws.endpointUrlLambda} is set
+     * with them, unless you have an endpoint for Lambda or for all services.
      */
     boolean systemProperties() default true;
 

@@ -18,7 +18,7 @@ final class TestSettings {
 
     /** The same two patterns as in the server's launcher. */
     private static final Pattern CHOOSABLE =
-            Pattern.compile("POLYQUEUE_.*(AWS|SQS|SNS|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*");
+            Pattern.compile("POLYQUEUE_.*(AWS|SQS|SNS|LAMBDA|OCI|MNS|PUSH|HISTORY|MEMORY|STRICT|ENFORCE|LENIENT).*");
 
     private static final Pattern NEVER_CHOSEN = Pattern.compile("KEY|SECRET|PASSWORD|PUBLIC|CORS|(?<!BASE)_URL$");
 

@@ -1,0 +1,55 @@
+package dev.polyqueue.junit;
+
+import com.grack.nanojson.JsonObject;
+import java.util.Map;
+
+/** A handler that was {@linkplain Polyqueue#trigger attached} to a queue. */
+public final class Trigger implements AutoCloseable {
+
+    private final TestTools tools;
+    private final String queue;
+    private final Map<String, Object> members;
+    private final TriggerListener listener;
+    private JsonObject attached = new JsonObject();
+    private boolean closed;
+
+    Trigger(TestTools tools, String queue, TriggerSpec spec) {
+        this.tools = tools;
+        this.queue = queue;
+        this.members = spec.members();
+        this.listener = new TriggerListener(spec.invoked(), this::function);
+    }
+
+    /** Also after a reset, which removes all triggers from the server. */
+    synchronized void attach() {
+        if (closed) {
+            return;
+        }
+        try {
+            attached = tools.post(
+                    "queues/" + TestTools.encode(queue) + "/triggers",
+                    TestTools.with(members, "endpoint", listener.url()));
+        } catch (RuntimeException | AssertionError e) {
+            closed = true;
+            listener.close();
+            throw e;
+        }
+    }
+
+    /** Waits for {@link #attach}, because the first event can arrive before the function's name does. */
+    private synchronized TriggerListener.Function function() {
+        return new TriggerListener.Function(attached.getString("functionName"), attached.getString("functionArn"));
+    }
+
+    /** Ends the trigger before its test does. Invocations that are running go on, and their outcome counts. */
+    @Override
+    public synchronized void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        try (listener) {
+            tools.send("DELETE", "triggers/" + attached.getString("id"), Map.of(), Map.of());
+        }
+    }
+}

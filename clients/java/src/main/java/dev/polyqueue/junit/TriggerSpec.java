@@ -1,0 +1,100 @@
+package dev.polyqueue.junit;
+
+import com.amazonaws.services.lambda.runtime.RequestHandler;
+import com.amazonaws.services.lambda.runtime.RequestStreamHandler;
+import com.amazonaws.services.lambda.runtime.events.SQSEvent;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Describes a Lambda handler and its event source mapping for {@link Polyqueue#trigger}, such as
+ * {@code handler(new Billing()).batchSize(5)}. Immutable.
+ *
+ * <p>This is the only public class that needs {@code com.amazonaws:aws-lambda-java-core}.
+ */
+public final class TriggerSpec {
+
+    private final TriggerListener.Handler handler;
+    private final Map<String, Object> members;
+    private final List<Map<String, String>> filters;
+
+    private TriggerSpec(
+            TriggerListener.Handler handler, Map<String, Object> members, List<Map<String, String>> filters) {
+        this.handler = handler;
+        this.members = members;
+        this.filters = filters;
+    }
+
+    /**
+     * A handler of {@code SQSEvent}, which is in {@code com.amazonaws:aws-lambda-java-events}. Of its result, only
+     * {@code batchItemFailures} is read, from an {@code SQSBatchResponse}, a map or a class of your own.
+     */
+    public static TriggerSpec handler(RequestHandler<SQSEvent, ?> handler) {
+        return streamHandler(SqsEventHandler.asStreamHandler(Objects.requireNonNull(handler, "handler")));
+    }
+
+    /** A handler that reads the event and writes its result as JSON. */
+    public static TriggerSpec streamHandler(RequestStreamHandler handler) {
+        Objects.requireNonNull(handler, "handler");
+        return new TriggerSpec(
+                (event, result, function) -> handler.handleRequest(event, result, LambdaContext.start(function)),
+                Map.of(),
+                List.of());
+    }
+
+    /** The most messages in an event. The default is 10; more need a {@link #batchingWindow}. */
+    public TriggerSpec batchSize(int messages) {
+        return with("BatchSize", messages);
+    }
+
+    /** How long to gather a batch, in whole seconds of the account's clock. The default is 0. */
+    public TriggerSpec batchingWindow(Duration window) {
+        if (window.toNanosPart() != 0) {
+            throw new IllegalArgumentException("The batching window must be whole seconds, but is " + window);
+        }
+        return with("MaximumBatchingWindowInSeconds", window.toSeconds());
+    }
+
+    /** Lets the handler return the {@code batchItemFailures}, which alone are kept. */
+    public TriggerSpec reportBatchItemFailures() {
+        return with("FunctionResponseTypes", List.of("ReportBatchItemFailures"));
+    }
+
+    /**
+     * Adds a filter. A message that matches no filter is deleted without an invocation.
+     *
+     * @param pattern JSON such as <code>{"body": {"kind": ["order"]}}</code>
+     */
+    public TriggerSpec filter(String pattern) {
+        return new TriggerSpec(
+                handler,
+                members,
+                Stream.concat(filters.stream(), Stream.of(Map.of("Pattern", pattern)))
+                        .toList());
+    }
+
+    /** The most invocations at a time. The default is 5. */
+    public TriggerSpec concurrency(int invocations) {
+        return with("concurrency", invocations);
+    }
+
+    private TriggerSpec with(String name, Object value) {
+        return new TriggerSpec(handler, TestTools.with(members, name, value), filters);
+    }
+
+    TriggerListener.Handler invoked() {
+        return handler;
+    }
+
+    Map<String, Object> members() {
+        return filters.isEmpty() ? members : TestTools.with(members, "FilterCriteria", Map.of("Filters", filters));
+    }
+
+    @Override
+    public String toString() {
+        return members().toString();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.polyqueue.junit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The triggers of an account, and how long each lasts. */
+final class Triggers {
+
+    private final TestTools tools;
+    private final List<Trigger> ofTest = new ArrayList<>();
+    private final List<Trigger> ofClasses = new ArrayList<>();
+
+    /** Null while triggers belong to a test. */
+    private @Nullable Consumer<Trigger> closeWithClass;
+
+    Triggers(TestTools tools) {
+        this.tools = tools;
+    }
+
+    /** Lets the triggers that are attached from now on outlast resets, and hands each to the class that will close it. */
+    synchronized void enterClass(Consumer<Trigger> closeWithClass) {
+        this.closeWithClass = closeWithClass;
+    }
+
+    synchronized void enterTest() {
+        closeWithClass = null;
+    }
+
+    synchronized Trigger attach(String queue, TriggerSpec spec) {
+        Trigger trigger = new Trigger(tools, queue, spec);
+        trigger.attach();
+        if (closeWithClass == null) {
+            ofTest.add(trigger);
+        } else {
+            ofClasses.add(trigger);
+            closeWithClass.accept(trigger);
+        }
+        return trigger;
+    }
+
+    synchronized void beforeReset() {
+        close(ofTest);
+    }
+
+    synchronized void afterReset() {
+        ofClasses.forEach(Trigger::attach);
+    }
+
+    synchronized void closeAll() {
+        close(ofTest);
+        close(ofClasses);
+    }
+
+    private static void close(List<Trigger> triggers) {
+        triggers.forEach(Trigger::close);
+        triggers.clear();
+    }
+}

@@ -1,0 +1,144 @@
+"""Lets the server invoke a function of the test as Lambda would, through a listener that speaks the Invoke API."""
+
+import contextlib
+import decimal
+import http.server
+import json
+import secrets
+import socketserver
+import threading
+import time
+import traceback
+import uuid
+from collections.abc import Callable
+from typing import Any
+
+__tracebackhide__ = True  # pytest shows the line of the test, not those of this module
+
+Handler = Callable[[Any, Any], object]
+"""A Lambda handler, which takes the event and a :class:`LambdaContext`."""
+
+TIMEOUT_SECONDS = 900  # after which the server counts an invocation as failed
+STOP_POLL_SECONDS = 0.02
+
+
+class LambdaContext:
+    """The context of an invocation, with the members that Lambda's runtime for Python gives it."""
+
+    function_version = "$LATEST"
+    memory_limit_in_mb = "128"
+    identity = None
+    client_context = None
+    tenant_id = None
+
+    def __init__(self, function_name: str, invoked_function_arn: str) -> None:
+        self.function_name = function_name
+        self.invoked_function_arn = invoked_function_arn
+        self.aws_request_id = str(uuid.uuid4())
+        self.log_group_name = f"/aws/lambda/{function_name}"
+        self.log_stream_name = f"[{self.function_version}]{self.aws_request_id}"
+        self._deadline = time.monotonic() + TIMEOUT_SECONDS
+
+    def get_remaining_time_in_millis(self) -> int:
+        """Returns the real time that is left of 15 minutes."""
+        return max(0, round((self._deadline - time.monotonic()) * 1000))
+
+
+class Trigger:
+    """A handler that :meth:`Polyqueue.trigger` has attached to a queue. As a context manager, it stops at the end."""
+
+    def __init__(self, call: Callable[..., Any], path: str, members: dict[str, Any], handler: Handler) -> None:
+        self._call, self._path, self._members, self._handler = call, path, members, handler
+        self._attaching = threading.Lock()  # the first event can arrive before the function's name does
+        self._stopped = False
+        self._outlives_tests = False
+        self._listener = _Listener(self._invoke)
+        try:
+            self._attach()
+        except BaseException:
+            self._listener.close()
+            raise
+
+    def __enter__(self) -> "Trigger":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.stop()
+
+    def stop(self) -> None:
+        """Ends the trigger before its test does. Invocations that are running go on, and their outcome counts."""
+        if not self._stopped:
+            self._stopped = True
+            with contextlib.closing(self._listener):
+                self._call("DELETE", f"triggers/{self._attached['id']}")
+
+    def _attach(self) -> None:
+        with self._attaching:
+            self._attached = self._call("POST", self._path, {"endpoint": self._listener.url, **self._members})
+
+    def _invoke(self, event: bytes) -> str:
+        with self._attaching:
+            context = LambdaContext(self._attached["functionName"], self._attached["functionArn"])
+        return json.dumps(self._handler(json.loads(event), context), default=_decimal_as_number)
+
+
+def _decimal_as_number(value: object) -> float:
+    """Lambda accepts the same results: JSON's types, and Decimal."""
+    if isinstance(value, decimal.Decimal):
+        return float(value)
+    raise TypeError(f"The handler has returned a {type(value).__name__}, which is not JSON serializable")
+
+
+class _Listener(socketserver.ThreadingTCPServer):
+    """Avoids HTTPServer, which looks up the machine's name and can take seconds for that."""
+
+    daemon_threads = True
+    request_queue_size = 128
+
+    def __init__(self, invoke: Callable[[bytes], str]) -> None:
+        super().__init__(("127.0.0.1", 0), _Invocation)
+        self.invoke = invoke
+        self.path = f"/{secrets.token_hex(16)}/invocations"  # secret, because any web page can post to this port
+        self.url = f"http://127.0.0.1:{self.server_address[1]}{self.path}"
+        threading.Thread(target=self.serve_forever, args=[STOP_POLL_SECONDS], name="polyqueue", daemon=True).start()
+
+    def close(self) -> None:
+        self.shutdown()
+        self.server_close()
+
+
+class _Invocation(http.server.BaseHTTPRequestHandler):
+    server: _Listener
+
+    def do_POST(self) -> None:
+        if self.path != self.server.path:
+            return self._answer(404)
+        event = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        if self.headers["X-Amz-Invocation-Type"] == "DryRun":
+            return self._answer(204)
+        try:
+            result = self.server.invoke(event)
+        except BaseException as error:  # pytest.fail raises no Exception
+            traceback.print_exc()
+            failure = {
+                "errorType": type(error).__name__,
+                "errorMessage": str(error),
+                "stackTrace": traceback.format_tb(error.__traceback__),
+            }
+            return self._answer(200, json.dumps(failure), failed=True)
+        return self._answer(200, result)
+
+    def _answer(self, status: int, body: str = "", *, failed: bool = False) -> None:
+        with contextlib.suppress(ConnectionError):  # the server hangs up when the account is reset
+            self.send_response(status)
+            self.send_header("Connection", "close")
+            if failed:
+                self.send_header("X-Amz-Function-Error", "Unhandled")
+            if body:
+                self.send_header("Content-Type", "application/json")
+                self.send_header("Content-Length", str(len(body)))  # json.dumps writes ASCII
+            self.end_headers()
+            self.wfile.write(body.encode())
+
+    def log_message(self, format: str, *args: object) -> None:
+        """Keeps a line for each request out of the test's output."""

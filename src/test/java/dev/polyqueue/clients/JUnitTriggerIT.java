@@ -1,0 +1,193 @@
+package dev.polyqueue.clients;
+
+import static dev.polyqueue.junit.Events.deleted;
+import static dev.polyqueue.junit.Events.invokeFailed;
+import static dev.polyqueue.junit.Events.received;
+import static dev.polyqueue.junit.TriggerSpec.handler;
+import static dev.polyqueue.junit.TriggerSpec.streamHandler;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.amazonaws.services.lambda.runtime.Context;
+import com.amazonaws.services.lambda.runtime.events.SQSBatchResponse;
+import com.amazonaws.services.lambda.runtime.events.SQSBatchResponse.BatchItemFailure;
+import com.amazonaws.services.lambda.runtime.events.SQSEvent;
+import com.amazonaws.services.lambda.runtime.serialization.events.LambdaEventSerializers;
+import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.junit.Trigger;
+import dev.polyqueue.testing.TestServer;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+
+/** {@link Polyqueue#trigger}. {@link JUnitExtensionIT} tests when a trigger ends. */
+class JUnitTriggerIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final Polyqueue polyqueue =
+            Polyqueue.createAccount(URI.create(TestServer.shared().url()), "sqs: {queues: [{name: orders}]}");
+    private final SqsClient sqs = JUnitClientIT.client(polyqueue);
+    private final String orders = polyqueue.queueUrl("orders");
+
+    @AfterEach
+    void deleteAccount() {
+        polyqueue.deleteAccount();
+    }
+
+    private String send(String body) {
+        return sqs.sendMessage(send -> send.queueUrl(orders).messageBody(body)).messageId();
+    }
+
+    @Test
+    void theHandlerGetsBatchesAndAContext() {
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        List<Context> contexts = new CopyOnWriteArrayList<>();
+        Stream.of("a", "b", "c").forEach(this::send);
+
+        polyqueue.trigger(
+                "orders",
+                handler((event, context) -> sizes.add(event.getRecords().size()) && contexts.add(context))
+                        .batchSize(2));
+
+        polyqueue.awaitIdle("orders", PATIENCE);
+        assertThat(sizes).containsExactlyInAnyOrder(1, 2);
+        assertThat(contexts).extracting(Context::getAwsRequestId).doesNotHaveDuplicates();
+        Context context = contexts.get(0);
+        assertThat(context.getInvokedFunctionArn())
+                .endsWith(polyqueue.account() + ":function:" + context.getFunctionName());
+        assertThat(context.getRemainingTimeInMillis()).isPositive();
+        assertThat(context.getLogger()).isNotNull();
+    }
+
+    @Test
+    void theEventIsWhatLambdasRuntimeReadsFromTheStream() throws Exception {
+        Map<String, MessageAttributeValue> attributes = Map.of(
+                "color",
+                MessageAttributeValue.builder()
+                        .dataType("String")
+                        .stringValue("red")
+                        .build(),
+                "photo",
+                MessageAttributeValue.builder()
+                        .dataType("Binary.png")
+                        .binaryValue(SdkBytes.fromByteArray(new byte[] {0, -1}))
+                        .build());
+        sqs.sendMessage(
+                send -> send.queueUrl(orders).messageBody("\u00fc\ud83d\ude00").messageAttributes(attributes));
+        CompletableFuture<String> json = new CompletableFuture<>();
+        CompletableFuture<SQSEvent> ours = new CompletableFuture<>();
+        Trigger first = polyqueue.trigger("orders", streamHandler((input, output, context) -> {
+            json.complete(new String(input.readAllBytes(), UTF_8));
+            output.write("{\"errorMessage\": \"keeps the message\"}".getBytes(UTF_8));
+        }));
+        polyqueue.expect(invokeFailed("orders"), PATIENCE);
+        first.close();
+        polyqueue.trigger("orders", handler((event, context) -> ours.complete(event)));
+
+        polyqueue.advance(Duration.ofSeconds(30));
+
+        assertThat(ours.get(1, MINUTES))
+                .usingRecursiveComparison()
+                .withEqualsForType(ByteBuffer::equals, ByteBuffer.class)
+                .ignoringFields("records.receiptHandle", "records.attributes.ApproximateReceiveCount")
+                .isEqualTo(LambdaEventSerializers.serializerFor(SQSEvent.class, SQSEvent.class.getClassLoader())
+                        .fromJson(json.get()));
+        assertThat(ours.get().getRecords().get(0).getReceiptHandle()).isNotEmpty();
+    }
+
+    @Test
+    void theWindowFiltersAndPartialFailuresApply() {
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        polyqueue.freeze();
+        String failing = send("{\"kind\": \"order\"}");
+        String succeeding = send("{\"kind\": \"refund\"}");
+        String filtered = send("{\"kind\": \"other\"}");
+        polyqueue.trigger(
+                "orders",
+                handler((event, context) -> {
+                            sizes.add(event.getRecords().size());
+                            return new SQSBatchResponse(List.of(new BatchItemFailure(failing)));
+                        })
+                        .batchingWindow(Duration.ofSeconds(20))
+                        .reportBatchItemFailures()
+                        .filter("{\"body\": {\"kind\": [\"order\"]}}")
+                        .filter("{\"body\": {\"kind\": [\"refund\"]}}"));
+        polyqueue.expect(deleted("orders").messageId(filtered), PATIENCE);
+        polyqueue.expect(received("orders").atLeast(3), PATIENCE);
+        assertThat(sizes).isEmpty();
+
+        polyqueue.advance(Duration.ofSeconds(20));
+
+        polyqueue.expect(deleted("orders").messageId(succeeding), PATIENCE);
+        polyqueue.expect(invokeFailed("orders").messageId(failing), PATIENCE);
+        assertThat(sizes).containsExactly(2);
+    }
+
+    @Test
+    void concurrencyCanBeRaised() {
+        Phaser allRunning = new Phaser(6);
+        Stream.of("a", "b", "c", "d", "e", "f").forEach(this::send);
+
+        polyqueue.trigger(
+                "orders",
+                streamHandler((input, output, context) -> allRunning.arriveAndAwaitAdvance())
+                        .batchSize(1)
+                        .concurrency(6));
+
+        polyqueue.awaitIdle("orders", PATIENCE);
+    }
+
+    @Test
+    void aFailedCheckQuotesTheException() {
+        polyqueue.trigger("orders", handler((event, context) -> {
+            throw new AssertionError("telltale");
+        }));
+        send("a");
+        polyqueue.expect(invokeFailed("orders"), PATIENCE);
+
+        assertThatThrownBy(() -> polyqueue.expect(deleted("orders"), Duration.ZERO))
+                .hasMessageContainingAll("java.lang.AssertionError", "telltale");
+    }
+
+    @Test
+    void aClosedTriggerFinishesItsInvocationAndGetsNoOther() throws Exception {
+        CompletableFuture<Boolean> started = new CompletableFuture<>();
+        CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+        Trigger trigger =
+                polyqueue.trigger("orders", handler((event, context) -> started.complete(true) && mayEnd.join()));
+        send("a");
+        started.get(1, MINUTES);
+
+        trigger.close();
+        mayEnd.complete(true);
+        send("b");
+
+        polyqueue.expect(deleted("orders").body("a"), PATIENCE);
+        polyqueue.expectNone(received("orders").body("b").allowPending());
+    }
+
+    @Test
+    void mistakesFailAtOnce() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> polyqueue.trigger(
+                        "orders", handler((event, context) -> "").batchSize(11)))
+                .withMessageContaining("Maximum batch window in seconds must be greater than 0");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> handler((event, context) -> "").batchingWindow(Duration.ofMillis(500)));
+    }
+}
