@@ -341,7 +341,7 @@ export interface TriggerOptions {
   reportBatchItemFailures?: boolean;
   /** Patterns such as { body: { kind: ['order'] } }, or their JSON. A message that matches none is deleted. */
   filters?: readonly (object | string)[];
-  /** The most invocations at a time, 5 by default. */
+  /** The most invocations at a time. 1 by default, because on Lambda no two share the variables of a module. */
   concurrency?: number;
 }
 

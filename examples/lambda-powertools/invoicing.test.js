@@ -7,8 +7,7 @@ const polyqueue = usePolyqueue({ queues: 'queues.yaml' });
 process.env.INVOICES_URL = polyqueue.queueUrl('invoices');
 const { handler } = await import('./invoicing.js');
 
-// The processor keeps its batch in the module, where Lambda runs one invocation at a time
-const mapping = { batchSize: 5, reportBatchItemFailures: true, concurrency: 1 };
+const mapping = { batchSize: 5, reportBatchItemFailures: true };
 
 const sqs = new SQS();
 const sendOrder = (order) => sqs.sendMessage({ QueueUrl: polyqueue.queueUrl('orders'), MessageBody: JSON.stringify(order) });

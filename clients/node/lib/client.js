@@ -118,7 +118,7 @@ class Polyqueue {
   }
 
   async trigger(queue, handler, options) {
-    const { batchSize, batchingWindowSeconds, reportBatchItemFailures, filters = [], concurrency } = checked(options, TRIGGER);
+    const { batchSize, batchingWindowSeconds, reportBatchItemFailures, filters = [], concurrency = 1 } = checked(options, TRIGGER);
     if (typeof handler !== 'function') throw new TypeError(`The handler must be a function, but is of the type ${kindOf(handler)}`);
     if (!Array.isArray(filters)) throw new TypeError('The option filters takes an array of patterns');
     return await triggersOf.get(this).attach(queue, handler, {

@@ -3,6 +3,7 @@ const assert = require('node:assert/strict');
 const { Server } = require('node:http');
 const path = require('node:path');
 const { test } = require('node:test');
+const { setTimeout } = require('node:timers/promises');
 const { SQS } = require('@aws-sdk/client-sqs');
 const { createAccount } = require('..');
 const { Listener } = require('../lib/listener');
@@ -59,6 +60,22 @@ test('the window, filters and partial failures apply, also with a callback', asy
   await account.expect('orders', 'deleted', { messageId: succeeding });
   await account.expect('orders', 'invokeFailed', { messageId: failing });
   assert.deepEqual(batches, [2]);
+});
+
+test('invocations take turns by default', async (t) => {
+  const { account, send } = setUp(t);
+  const steps = [];
+  await send(...'abc');
+
+  async function handler() {
+    steps.push('start');
+    await setTimeout(100); // time for another to start
+    steps.push('end');
+  }
+  await account.trigger('orders', handler, { batchSize: 1 });
+
+  await account.awaitIdle('orders');
+  assert.deepEqual(steps, ['start', 'end', 'start', 'end', 'start', 'end']);
 });
 
 test('concurrency can be raised', async (t) => {

@@ -260,7 +260,7 @@ class Polyqueue:
         batching_window_seconds: int | None = None,
         report_batch_item_failures: bool = False,
         filters: Sequence[Mapping[str, object] | str] | None = None,
-        concurrency: int | None = None,
+        concurrency: int = 1,
     ) -> Trigger:
         """Invokes a Lambda handler with the messages of an SQS queue, as an event source mapping does.
 
@@ -277,7 +277,7 @@ class Polyqueue:
             batching_window_seconds: how long to gather a batch, on the account's clock. 0 by default.
             report_batch_item_failures: lets the handler return the ``batchItemFailures``, which alone are kept.
             filters: patterns such as ``{"body": {"kind": ["order"]}}``. A message that matches none is deleted.
-            concurrency: the most invocations at a time, 5 by default.
+            concurrency: the most invocations at a time. On Lambda, no two share the variables of a module.
 
         Raises:
             CheckFailed: if the server cannot reach this process, as from a container or another machine.

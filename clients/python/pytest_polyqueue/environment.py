@@ -118,7 +118,8 @@ def leaving_lambda_to_moto() -> Iterator[None]:
     def process_as_for_amazon(request: Any) -> object:
         signed = SIGNED_FOR_LAMBDA.search(str(request.headers.get("Authorization")))
         for endpoint in (DEAD_ENDPOINT, os.environ.get(LAMBDA_MARK)):
-            if signed and endpoint and request.url.startswith(f"{endpoint}/"):
+            is_ours = endpoint and endpoint != os.environ.get("AWS_ENDPOINT_URL")
+            if signed and is_ours and request.url.startswith(f"{endpoint}/"):
                 request = copy.copy(request)  # botocore sends the original if moto passes it through
                 request.url = f"https://lambda.{signed['region']}.amazonaws.com{request.url.removeprefix(endpoint)}"
         return process_request(request)

@@ -83,6 +83,15 @@ def test_the_window_filters_and_partial_failures_apply(account, send):
     assert batches == [2]
 
 
+def test_invocations_take_turns_by_default(account, send):
+    two_running = threading.Barrier(2, timeout=0.3)
+    send("a", "b")
+
+    account.trigger("orders", lambda event, context: two_running.wait(), batch_size=1)
+
+    assert "BrokenBarrierError" in account.expect("orders", "invokeFailed")[0]["reason"]
+
+
 def test_concurrency_can_be_raised(account, send):
     all_running = threading.Barrier(6, timeout=PATIENCE_SECONDS)
     send(*"abcdef")

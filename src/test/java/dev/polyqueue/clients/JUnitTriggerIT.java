@@ -10,6 +10,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.amazonaws.services.lambda.runtime.Context;
 import com.amazonaws.services.lambda.runtime.events.SQSBatchResponse;
@@ -136,6 +137,22 @@ class JUnitTriggerIT {
         polyqueue.expect(deleted("orders").messageId(succeeding), PATIENCE);
         polyqueue.expect(invokeFailed("orders").messageId(failing), PATIENCE);
         assertThat(sizes).containsExactly(2);
+    }
+
+    @Test
+    void invocationsTakeTurnsByDefault() {
+        CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+        List<Context> started = new CopyOnWriteArrayList<>();
+        Stream.of("a", "b", "c").forEach(this::send);
+
+        polyqueue.trigger(
+                "orders",
+                handler((event, context) -> started.add(context) && mayEnd.join())
+                        .batchSize(1));
+
+        await().atMost(PATIENCE).during(Duration.ofMillis(300)).until(() -> started.size() == 1);
+        mayEnd.complete(true);
+        polyqueue.awaitIdle("orders", PATIENCE);
     }
 
     @Test

@@ -43,7 +43,7 @@ class OptionalLambdaLibrariesTest {
         assertThat(compileAndCall(
                         List.of(RequestStreamHandler.class),
                         "return TriggerSpec.streamHandler((in, out, context) -> {}).batchSize(5).toString();"))
-                .isEqualTo("{BatchSize=5}");
+                .isEqualTo("{concurrency=1, BatchSize=5}");
     }
 
     /** Runs statements with only the client, its dependency and the libraries of these classes. */

@@ -41,7 +41,7 @@ public final class TriggerSpec {
         Objects.requireNonNull(handler, "handler");
         return new TriggerSpec(
                 (event, result, function) -> handler.handleRequest(event, result, LambdaContext.start(function)),
-                Map.of(),
+                Map.of("concurrency", 1),
                 List.of());
     }
 
@@ -76,7 +76,7 @@ public final class TriggerSpec {
                         .toList());
     }
 
-    /** The most invocations at a time. The default is 5. */
+    /** The most invocations at a time. The default is 1, because on Lambda no two share a handler's instance. */
     public TriggerSpec concurrency(int invocations) {
         return with("concurrency", invocations);
     }
