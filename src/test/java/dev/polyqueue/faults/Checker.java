@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class Checker {
 
     /** Servers follow the clock of the database, and may differ from it by this much. */
-    private static final Duration CLOCK_TOLERANCE = Duration.ofMillis(100);
+    static final Duration CLOCK_TOLERANCE = Duration.ofMillis(100);
 
     private final History history;
     private final List<Queue> queues;

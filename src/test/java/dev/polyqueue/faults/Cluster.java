@@ -1,5 +1,6 @@
 package dev.polyqueue.faults;
 
+import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
@@ -8,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Server processes on a new database. Each reaches it through proxies of its own. */
+/** Server processes on a new database. Each reaches it through proxies of its own, and has its own endpoint of the function. */
 final class Cluster implements AutoCloseable {
 
     /**
@@ -26,10 +27,13 @@ final class Cluster implements AutoCloseable {
                     "8MB");
 
     private final Storage storage;
+    private final RecordingFunction function;
+    private final List<FunctionEndpoint> endpoints = new ArrayList<>();
     private final List<Node> nodes = new ArrayList<>();
 
-    Cluster(Storage storage) {
+    Cluster(Storage storage, RecordingFunction function) {
         this.storage = storage;
+        this.function = function;
     }
 
     /** Starts another server, and waits until it is ready. */
@@ -42,13 +46,25 @@ final class Cluster implements AutoCloseable {
             network.add(toNode);
             environment.put("POLYQUEUE_DATABASE_NODES", "127.0.0.1:" + toNode.port());
         });
+        int number = nodes.size() + 1;
+        environment.put("POLYQUEUE_LAMBDA_ENDPOINT", startEndpoint(number));
         Node node = new Node(
-                nodes.size() + 1,
+                number,
                 ServerProcess.launch(toDatabase.route(database), environment, "-Xmx256m"),
                 List.copyOf(network));
         nodes.add(node);
         node.process().awaitReady();
         return node;
+    }
+
+    private String startEndpoint(int server) {
+        FunctionEndpoint endpoint = new FunctionEndpoint();
+        endpoints.add(endpoint);
+        return endpoint.handling(invocation -> {
+                    endpoint.forgetInvocations(); // they are large
+                    return function.handle(server, invocation.records());
+                })
+                .baseUrl();
     }
 
     /** All servers that were ever started. */
@@ -66,5 +82,6 @@ final class Cluster implements AutoCloseable {
             node.process().close();
             node.network().forEach(TcpProxy::close);
         }
+        endpoints.forEach(FunctionEndpoint::close);
     }
 }

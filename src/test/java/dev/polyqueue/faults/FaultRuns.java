@@ -60,11 +60,13 @@ final class FaultRuns {
         FileSystemUtils.deleteRecursively(evidence);
         History history = new History();
         List<Violation> violations = List.of();
-        Cluster cluster = new Cluster(storage);
+        RecordingFunction function = new RecordingFunction(history);
+        Cluster cluster = new Cluster(storage, function);
         try (cluster;
                 Workload workload = new Workload(cluster.start(), history, schedule.seed())) {
             Nemesis nemesis = new Nemesis(cluster, workload, history);
             nemesis.run(schedule);
+            function.stopFailing();
             workload.drain(nemesis.running());
             violations = workload.violations();
             assertThat(violations.stream().limit(VIOLATIONS_SHOWN))

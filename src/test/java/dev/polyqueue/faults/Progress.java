@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Defines progress: each server has acknowledged a send, delivered a message and acknowledged a deletion on each queue that is not {@link Queue#heavy}. */
+/**
+ * Defines progress: each server has acknowledged a send, delivered a message and acknowledged a deletion on each queue that is
+ * not {@link Queue#heavy}. From a {@link Queue#mapped} queue, each has invoked the function.
+ */
 final class Progress {
 
     private static final List<Action> ACTIONS = List.of(Action.SEND, Action.RECEIVE, Action.DELETE);
@@ -28,6 +31,7 @@ final class Progress {
         for (int server : servers) {
             for (Queue queue : queues.stream().filter(each -> !each.heavy()).toList()) {
                 ACTIONS.stream()
+                        .filter(queue::acknowledges)
                         .filter(action -> !successes.contains(new Success(server, queue, action)))
                         .forEach(action -> missing.add(action + " on " + queue + " by server " + server));
             }

@@ -44,6 +44,19 @@ record SqsApi(Queue queue, String path) implements QueueApi {
                 JSON.createObjectNode().put("RedrivePolicy", policy));
     }
 
+    /** Creates a queue with an event source mapping to the function at the servers' default endpoint. */
+    static SqsApi createMapped(Http http, Queue queue) throws IOException {
+        String timeout = Long.toString(RecordingFunction.VISIBILITY_TIMEOUT.toSeconds());
+        SqsApi api = create(http, queue, JSON.createObjectNode().put("VisibilityTimeout", timeout));
+        ObjectNode mapping =
+                JSON.createObjectNode().put("FunctionName", "recorder").put("EventSourceArn", api.arn(http));
+        mapping.putArray("FunctionResponseTypes").add("ReportBatchItemFailures");
+        http.send(http.request("POST", "/2015-03-31/event-source-mappings")
+                        .setEntity(mapping.toString(), ContentType.APPLICATION_JSON))
+                .success();
+        return api;
+    }
+
     String arn(Http http) throws IOException {
         ObjectNode request = request(http);
         request.putArray("AttributeNames").add("QueueArn");
@@ -149,7 +162,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
         return new Sent(Outcome.ACKNOWLEDGED, sequenceNumber(result));
     }
 
-    private static @Nullable BigInteger sequenceNumber(JsonNode fields) {
+    static @Nullable BigInteger sequenceNumber(JsonNode fields) {
         return fields.has("SequenceNumber")
                 ? new BigInteger(fields.get("SequenceNumber").asString())
                 : null;

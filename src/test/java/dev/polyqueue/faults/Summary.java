@@ -4,6 +4,7 @@ import dev.polyqueue.faults.Request.Action;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ final class Summary {
     }
 
     private final List<Long> seeds = new ArrayList<>();
-    private final Map<String, Map<Action, Traffic>> traffic = new TreeMap<>();
+    private final Map<Queue, Map<Action, Traffic>> traffic = new TreeMap<>(Comparator.comparing(Queue::name));
     private final Map<String, Long> largeDeliveriesByHeavyQueue = new TreeMap<>();
     private final Map<Fault, Impact> impacts = new EnumMap<>(Fault.class);
     private final Map<String, Long> errors = new TreeMap<>();
@@ -84,8 +85,9 @@ final class Summary {
     /** The actions that were never acknowledged on a queue that is not heavy, so that the rules about them had nothing to check. */
     List<String> actionsThatNeverSucceeded() {
         return traffic.keySet().stream()
-                .filter(queue -> !largeDeliveriesByHeavyQueue.containsKey(queue))
+                .filter(queue -> !queue.heavy())
                 .flatMap(queue -> Arrays.stream(Action.values())
+                        .filter(queue::acknowledges)
                         .filter(action -> !traffic.get(queue)
                                 .getOrDefault(action, new Traffic())
                                 .messages
@@ -127,7 +129,7 @@ final class Summary {
     }
 
     private Traffic traffic(Queue queue, Action action) {
-        return traffic.computeIfAbsent(queue.name(), name -> new EnumMap<>(Action.class))
+        return traffic.computeIfAbsent(queue, key -> new EnumMap<>(Action.class))
                 .computeIfAbsent(action, key -> new Traffic());
     }
 }

@@ -66,10 +66,16 @@ final class Workload implements AutoCloseable {
                 new ArrayList<>(List.of(oci, subscribed, sns, snsFifo, SnsApi.createFanOut(http)));
         Stream.concat(Stream.of(standard, fifo, mns), deadLetterQueues(http).stream())
                 .forEach(api -> destinations.add(List.of(api)));
+        for (Queue queue : RecordingFunction.QUEUES) {
+            destinations.add(List.of(SqsApi.createMapped(http, queue)));
+        }
         producedTo = destinations.stream()
                 .<QueueApi>map(recipients -> recipients.get(0))
                 .toList();
-        consumedFrom = destinations.stream().<QueueApi>flatMap(List::stream).toList();
+        consumedFrom = destinations.stream()
+                .<QueueApi>flatMap(List::stream)
+                .filter(api -> !api.queue().mapped())
+                .toList();
         use(first);
     }
 
@@ -91,7 +97,8 @@ final class Workload implements AutoCloseable {
     }
 
     List<Queue> queues() {
-        return consumedFrom.stream().map(QueueApi::queue).toList();
+        return Stream.concat(consumedFrom.stream().map(QueueApi::queue), RecordingFunction.QUEUES.stream())
+                .toList();
     }
 
     void use(Node node) {

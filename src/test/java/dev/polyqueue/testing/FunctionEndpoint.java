@@ -215,6 +215,11 @@ public final class FunctionEndpoint implements AutoCloseable {
         return List.copyOf(invocations);
     }
 
+    /** Frees the memory of the invocations so far. */
+    public void forgetInvocations() {
+        invocations.clear();
+    }
+
     /** Waits for at least this many invocations, and returns all. */
     public List<Invocation> awaitInvocations(int count) {
         return await().until(this::invocations, all -> all.size() >= count);
