@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console.function;
 
+import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.Endpoints;
-import dev.polyqueue.api.aws.lambda.invoke.Target;
 import dev.polyqueue.api.aws.lambda.poll.Pollers;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionKey;
@@ -44,10 +44,7 @@ public class FunctionCatalog {
 
     /** The URL of a function; null if it has none. */
     public @Nullable String endpoint(FunctionKey function) {
-        return endpoints
-                .find(function)
-                .map(endpoint -> Target.withoutSecrets(endpoint.url().toString()))
-                .orElse(null);
+        return endpoints.find(function).map(Endpoint::urlWithoutSecrets).orElse(null);
     }
 
     public MappingView describe(EventSourceMapping mapping) {

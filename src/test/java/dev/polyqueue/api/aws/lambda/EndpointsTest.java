@@ -9,6 +9,8 @@ import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.Functions;
 import dev.polyqueue.engine.function.RemoteFunction;
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Contract(value = "1", evidence = Evidence.ASSUMED)
 class EndpointsTest {
 
     private static final FunctionKey BILLING = new FunctionKey("000000000000", "us-east-1", "billing");

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
+import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.platform.push.PushExchange;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -12,12 +13,12 @@ final class Invocation {
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     private final CompletableFuture<Boolean> accountReset = new CompletableFuture<>();
 
-    Invocation(String account, Target target, PushExchange exchange, Duration maxDuration) {
+    Invocation(String account, Endpoint endpoint, PushExchange exchange, Duration maxDuration) {
         this.account = account;
         this.exchange = exchange;
         var unused = exchange.connected().thenAccept(connected -> {
             if (connected) {
-                exchange.after(target.timeout(), () -> timeOut(target, maxDuration.minus(target.timeout())));
+                exchange.after(endpoint.timeout(), () -> timeOut(endpoint, maxDuration.minus(endpoint.timeout())));
             }
         });
     }
@@ -35,9 +36,9 @@ final class Invocation {
         accountReset.complete(true);
     }
 
-    private void timeOut(Target target, Duration grace) {
+    private void timeOut(Endpoint endpoint, Duration grace) {
         // First the outcome, so that an answer without its discarded body is never judged.
-        outcome.complete(Outcomes.timedOut(target));
+        outcome.complete(Outcomes.timedOut(endpoint));
         exchange.discardBody();
         Runnable abort = () -> exchange.abort("the invocation has timed out");
         if (exchange.isSent()) {

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
+import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.invoke.Permits.Permit;
-import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.platform.push.HttpAddress;
@@ -51,12 +51,12 @@ public class Invoker implements ServerState {
     }
 
     /**
-     * Waits for a place at the target's URL, first come, first served. The future completes on a thread that must not
+     * Waits for a place at the endpoint's URL, first come, first served. The future completes on a thread that must not
      * block, and never exceptionally. Cancelling it withdraws the request; if that fails, the place must be closed.
      */
-    public CompletableFuture<Place> awaitPlace(FunctionKey function, Target target) {
-        HttpAddress to = target.address();
-        Permit permit = places.request(target.url(), target.concurrency());
+    public CompletableFuture<Place> awaitPlace(Endpoint endpoint) {
+        HttpAddress to = address(endpoint.url().toString());
+        Permit permit = places.request(endpoint.url().toString(), endpoint.concurrency());
         CompletableFuture<Place> place = new CompletableFuture<>();
         var unused = place.whenComplete((granted, cancellation) -> {
             if (cancellation != null) {
@@ -64,25 +64,26 @@ public class Invoker implements ServerState {
             }
         });
         var unusedGrant = permit.granted()
-                .thenRun(() -> place.complete(new Place(permit, event -> invoke(function, target, to, permit, event))));
+                .thenRun(() -> place.complete(new Place(permit, event -> invoke(endpoint, to, permit, event))));
         return place;
     }
 
-    private CompletableFuture<Outcome> invoke(
-            FunctionKey function, Target target, HttpAddress to, Permit place, Supplier<byte[]> event) {
+    private CompletableFuture<Outcome> invoke(Endpoint endpoint, HttpAddress to, Permit place, Supplier<byte[]> event) {
         CompletableFuture<Boolean> bodyFreed = new CompletableFuture<>();
-        PushExchange exchange =
-                new PushExchange(AnswerMemory.MAX_ANSWER_BYTES, () -> memory.awaitTurn(target.url(), bodyFreed));
-        Invocation invocation = new Invocation(function.account(), target, exchange, settings.maxDuration());
+        PushExchange exchange = new PushExchange(
+                AnswerMemory.MAX_ANSWER_BYTES,
+                () -> memory.awaitTurn(endpoint.url().toString(), bodyFreed));
+        Invocation invocation =
+                new Invocation(endpoint.function().account(), endpoint, exchange, settings.maxDuration());
         running.add(invocation);
         var unused = invocation.outcome().thenRun(() -> bodyFreed.complete(true));
         var unusedEnd = exchange.ended().thenAccept(response -> {
-            boolean hasAnswered = hasAnswered(target.url(), response);
+            boolean hasAnswered = hasAnswered(endpoint.url().toString(), response);
             running.remove(invocation);
             place.close();
-            invocation.outcome().complete(Outcomes.of(target, response, exchange.isSent(), hasAnswered));
+            invocation.outcome().complete(Outcomes.of(endpoint, response, exchange.isSent(), hasAnswered));
         });
-        CompletableFuture<Outcome> recorded = metrics.record(function, invocation.outcome());
+        CompletableFuture<Outcome> recorded = metrics.record(endpoint.function(), invocation.outcome());
         client.call(exchange, to.host(), settings.connectTimeout(), () -> request(to, "RequestResponse", event.get()));
         return recorded;
     }
@@ -95,13 +96,17 @@ public class Invoker implements ServerState {
      * @return why the endpoint did not answer so; empty if it did. Completes within twice the time to connect
      */
     public CompletableFuture<Optional<String>> dryRun(String url) {
-        HttpAddress to = HttpAddress.of(url).orElseThrow().withDefaultPath("/");
+        HttpAddress to = address(url);
         byte[] event = "{}".getBytes(StandardCharsets.UTF_8);
         return client.post(to.host(), settings.connectTimeout().multipliedBy(2), () -> request(to, "DryRun", event))
                 .thenApply(result -> result.status() == HttpStatus.NO_CONTENT.value()
                         ? Optional.empty()
                         : Optional.of(Objects.requireNonNullElse(
                                 result.failure(), "the endpoint returned status " + result.status())));
+    }
+
+    private static HttpAddress address(String url) {
+        return HttpAddress.of(url).orElseThrow().withDefaultPath("/");
     }
 
     private static PushRequest request(HttpAddress to, String type, byte[] event) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
+import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome.Kind;
 import dev.polyqueue.platform.push.PushResponse;
 import dev.polyqueue.platform.push.PushResponse.Ending;
@@ -25,8 +26,8 @@ final class Outcomes {
      * @param sent whether the whole event has been written
      * @param hasAnswered whether the endpoint has ever answered a request
      */
-    static Outcome of(Target target, PushResponse response, boolean sent, boolean hasAnswered) {
-        String url = Target.withoutSecrets(target.url());
+    static Outcome of(Endpoint endpoint, PushResponse response, boolean sent, boolean hasAnswered) {
+        String url = endpoint.urlWithoutSecrets();
         int status = response.status();
         if (response.ending() == Ending.NOT_CONNECTED) {
             return failure(Kind.NOT_REACHED, "cannot reach " + url + ": " + response.failure());
@@ -43,19 +44,20 @@ final class Outcomes {
                     "no function at " + url + ": it returned status 404. The Runtime Interface Emulator knows only the"
                             + " name \"function\"");
         }
-        return functionError(target, response)
+        return functionError(endpoint, response)
                 .or(() -> sent ? Optional.empty() : Optional.of("the endpoint answered before it had read the event"))
                 .map(reason -> failure(Kind.FUNCTION_ERROR, reason))
                 .orElseGet(() -> new Outcome(Kind.SUCCESS, "", response.body()));
     }
 
-    static Outcome timedOut(Target target) {
+    static Outcome timedOut(Endpoint endpoint) {
         return failure(
                 Kind.FUNCTION_ERROR,
-                "no answer within the function's Timeout of " + target.timeout().toMillis() + " ms");
+                "no answer within the function's Timeout of "
+                        + endpoint.timeout().toMillis() + " ms");
     }
 
-    private static Optional<String> functionError(Target target, PushResponse response) {
+    private static Optional<String> functionError(Endpoint endpoint, PushResponse response) {
         if (response.failure() != null) {
             return Optional.of("no complete answer: " + response.failure());
         }
@@ -76,7 +78,7 @@ final class Outcomes {
             return Optional.of(start);
         }
         boolean sam = response.headers().getOrDefault(HttpHeaders.SERVER, "").startsWith(SAM_SERVER);
-        if (body.length == 0 && sam && !target.allowEmptyAnswer()) {
+        if (body.length == 0 && sam && !endpoint.allowEmptyAnswer()) {
             return Optional.of("the answer is empty, which is how SAM reports a timeout or a lost container. If the"
                     + " handler returns nothing, declare the function with allowEmptyAnswer: true");
         }

@@ -21,7 +21,7 @@ public final class Place implements AutoCloseable {
 
     /**
      * Invokes the function, and frees the place when the endpoint has answered. Returns at once. The future completes
-     * within the time to connect plus the target's timeout, never exceptionally, and on a thread that must not block.
+     * within the time to connect plus the function's timeout, never exceptionally, and on a thread that must not block.
      *
      * @param event creates the JSON of the event, on another thread. If it throws, the function is not reached
      * @throws IllegalStateException if the place has been used or closed

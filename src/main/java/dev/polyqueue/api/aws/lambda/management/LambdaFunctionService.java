@@ -5,7 +5,6 @@ import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
-import dev.polyqueue.api.aws.lambda.invoke.Target;
 import dev.polyqueue.api.aws.lambda.mapping.MappingService;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,7 +49,7 @@ class LambdaFunctionService {
         log.info(
                 "The code and the configuration of the function {} are ignored. Its events go to {}",
                 function.name(),
-                Target.withoutSecrets(endpoint.url().toString()));
+                endpoint.urlWithoutSecrets());
         return FunctionConfiguration.of(function);
     }
 

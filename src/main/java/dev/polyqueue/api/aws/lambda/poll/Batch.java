@@ -4,7 +4,6 @@ import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.api.aws.lambda.invoke.Place;
-import dev.polyqueue.api.aws.lambda.invoke.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +63,7 @@ final class Batch {
     }
 
     void askForPlace(Endpoint endpoint) {
-        place = invoker.awaitPlace(endpoint.function(), Target.of(endpoint));
+        place = invoker.awaitPlace(endpoint);
         var unused = place.thenRun(onChange);
     }
 

@@ -6,7 +6,6 @@ import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.api.aws.lambda.invoke.Place;
-import dev.polyqueue.api.aws.lambda.invoke.Target;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.AttemptResult;
 import dev.polyqueue.engine.topic.Subscription;
@@ -66,7 +65,7 @@ public class FunctionDelivery {
      * @param event called on another thread, and may block
      */
     public CompletableFuture<AttemptResult> invoke(Endpoint endpoint, Supplier<byte[]> event) {
-        CompletableFuture<Place> place = invoker.awaitPlace(endpoint.function(), Target.of(endpoint));
+        CompletableFuture<Place> place = invoker.awaitPlace(endpoint);
         waiting.put(place, endpoint.function().account());
         return place.whenComplete((granted, withdrawal) -> waiting.remove(place))
                 // A new server may need longer for the key that signs the event than an endpoint has to connect.

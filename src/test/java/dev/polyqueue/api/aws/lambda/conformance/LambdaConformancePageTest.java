@@ -18,7 +18,8 @@ class LambdaConformancePageTest {
     }
 
     @Test
-    void testsNameOnlySectionsOfTheContract() {
+    void everySectionHasATest() {
         assertThat(page.unknown()).isEmpty();
+        assertThat(page.notCovered()).isEmpty();
     }
 }

@@ -62,11 +62,12 @@ final class MappedQueue implements AutoCloseable {
     }
 
     void map(Consumer<CreateEventSourceMappingRequest.Builder> members) {
+        map(new FunctionDefinition(function.url(), null, null, false), members);
+    }
+
+    void map(FunctionDefinition definition, Consumer<CreateEventSourceMappingRequest.Builder> members) {
         String name = Sns.newName();
-        functions()
-                .createFunction(
-                        new FunctionKey(aws.account, Sns.REGION, name),
-                        new FunctionDefinition(function.url(), null, null, false));
+        functions().createFunction(new FunctionKey(aws.account, Sns.REGION, name), definition);
         mapping = UUID.fromString(lambda.createEventSourceMapping(
                         request -> members.accept(request.functionName(name).eventSourceArn(arn)))
                 .uuid());

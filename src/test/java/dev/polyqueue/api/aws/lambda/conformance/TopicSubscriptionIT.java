@@ -146,6 +146,7 @@ class TopicSubscriptionIT {
     }
 
     @Test
+    @Contract({"5", "8.8"})
     void aFailingFunctionIsInvokedAfter0And60And180SecondsAndCausesNoDeadLetter() {
         startAndSubscribe();
         long start = now();
@@ -218,7 +219,9 @@ class TopicSubscriptionIT {
     }
 
     @Test
-    @Contract(value = "5", evidence = Evidence.ASSUMED)
+    @Contract(
+            value = {"5", "8.8"},
+            evidence = Evidence.ASSUMED)
     void theEnvelopeForAnUnknownFunctionIsADeadLetterAtOnce() {
         startAndSubscribe();
         endpoint.answering(Answer.of(404, ""));

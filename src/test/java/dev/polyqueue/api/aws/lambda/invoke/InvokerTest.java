@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.lambda.invoke;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome.Kind;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,7 +110,9 @@ class InvokerTest {
     void anEmptyAnswerOfSamIsAnErrorUnlessItIsAllowed() {
         assertThat(outcomeOf(Answer.of(200, "", "Server: Werkzeug/3.1.3")).reason())
                 .contains("allowEmptyAnswer: true");
-        assertThat(invoke(new Target(endpoint.url(), 1, LONG, true)).join().kind())
+        assertThat(invoke(new Endpoint(FUNCTION, URI.create(endpoint.url()), 1, LONG, true))
+                        .join()
+                        .kind())
                 .isEqualTo(Kind.SUCCESS);
     }
 
@@ -122,7 +126,7 @@ class InvokerTest {
     @Test
     void anEndpointThatRefusesOrIsForbiddenIsNotReached() {
         try (FunctionEndpoint late = FunctionEndpoint.notStarted()) {
-            Target target = target(late.url().replace("//", "//user:secret@"), LONG);
+            Endpoint target = target(late.url().replace("//", "//user:secret@"), LONG);
             Outcome refused = invoke(target).join();
             assertThat(refused.kind()).isEqualTo(Kind.NOT_REACHED);
             assertThat(refused.reason()).contains("connection refused").doesNotContain("secret");
@@ -221,16 +225,15 @@ class InvokerTest {
         assertThat(waiting).allMatch(outcome -> outcome.join().body().length == LARGE.length());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 5})
-    @Contract(value = "2.3", evidence = Evidence.REPORTED)
-    void allAccountsShareThePlacesOfAUrl(int places) {
-        Target target = new Target(endpoint.url(), places, LONG, false);
+    @Test
+    void allAccountsShareThePlacesOfAUrl() {
+        URI url = URI.create(endpoint.url());
 
         assertThat(IntStream.range(0, 10)
-                        .mapToObj(account -> invoker.awaitPlace(new FunctionKey("" + account, "region", "f"), target)))
+                        .mapToObj(account -> invoker.awaitPlace(
+                                new Endpoint(new FunctionKey("" + account, "region", "f"), url, 3, LONG, false))))
                 .filteredOn(CompletableFuture::isDone)
-                .hasSize(places);
+                .hasSize(3);
     }
 
     @Test
@@ -254,10 +257,10 @@ class InvokerTest {
 
     @Test
     void theLowerOfTwoLimitsHolds() {
-        Target wide = new Target(endpoint.url("function"), 5, LONG, false);
-        Place first = invoker.awaitPlace(FUNCTION, wide).join();
+        Endpoint wide = target(endpoint.url("function"), 5, LONG);
+        Place first = invoker.awaitPlace(wide).join();
         CompletableFuture<Place> narrow = place();
-        CompletableFuture<Place> last = invoker.awaitPlace(FUNCTION, wide);
+        CompletableFuture<Place> last = invoker.awaitPlace(wide);
         assertThat(narrow).isNotDone();
 
         first.close();
@@ -296,7 +299,7 @@ class InvokerTest {
     @Test
     void aResetLeavesThePlaceToAFunctionThatIsStillWithinItsTimeout() {
         endpoint.answering(Answer.silent());
-        var unused = invoke(target(endpoint.url("function"), LONG));
+        var unused = invoke(target(endpoint.url("function"), 1, LONG));
         endpoint.awaitInvocations(1);
 
         invoker.reset(List.of(ACCOUNT));
@@ -317,11 +320,11 @@ class InvokerTest {
     @Test
     void anEventThatIsNeverReadIsGivenUpAtTheTimeout() throws IOException {
         try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Target target = new Target("http://127.0.0.1:" + deaf.getLocalPort(), 1, SHORT, false);
-            Place place = invoker.awaitPlace(FUNCTION, target).join();
+            Endpoint target = target("http://127.0.0.1:" + deaf.getLocalPort(), 1, SHORT);
+            Place place = invoker.awaitPlace(target).join();
 
             assertThat(place.invoke(() -> new byte[32 << 20]).join().reason()).contains("Timeout");
-            await().until(invoker.awaitPlace(FUNCTION, target)::isDone);
+            await().until(invoker.awaitPlace(target)::isDone);
         }
     }
 
@@ -329,7 +332,7 @@ class InvokerTest {
     @Contract(value = "2.2", evidence = Evidence.ASSUMED)
     void anAnswerBeforeTheWholeEventIsSentIsNoSuccess() throws IOException {
         try (ServerSocket hasty = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Place place = invoker.awaitPlace(FUNCTION, target("http://127.0.0.1:" + hasty.getLocalPort(), LONG))
+            Place place = invoker.awaitPlace(target("http://127.0.0.1:" + hasty.getLocalPort(), LONG))
                     .join();
             CompletableFuture<Outcome> outcome = place.invoke(() -> new byte[32 << 20]);
             try (Socket connection = hasty.accept()) {
@@ -347,13 +350,14 @@ class InvokerTest {
     @Test
     void aSuspendedClientEndsInvocationsAndStartsNone() {
         endpoint.answering(Answer.silent());
-        CompletableFuture<Outcome> running = invoke(target(endpoint.url("function"), LONG));
+        CompletableFuture<Outcome> running = invoke(target(endpoint.url("function"), 1, LONG));
         endpoint.awaitInvocations(1);
 
         client.suspend();
 
         assertThat(running.join().kind()).isEqualTo(Kind.FUNCTION_ERROR);
-        assertThat(invoke(target(endpoint.url("function"), LONG)).join().kind()).isEqualTo(Kind.NOT_REACHED);
+        assertThat(invoke(target(endpoint.url("function"), 1, LONG)).join().kind())
+                .isEqualTo(Kind.NOT_REACHED);
         await().until(() -> endpoint.openConnections() == 0);
         assertThat(endpoint.connections()).isOne();
     }
@@ -369,15 +373,15 @@ class InvokerTest {
 
     /** Lets an invocation time out, and asks for its place. */
     private CompletableFuture<Place> afterATimeout() {
-        Outcome outcome =
-                invoke(target(endpoint.url("function"), Duration.ofSeconds(2))).join();
+        Outcome outcome = invoke(target(endpoint.url("function"), 1, Duration.ofSeconds(2)))
+                .join();
         assertThat(outcome.kind()).isEqualTo(Kind.FUNCTION_ERROR);
         assertThat(outcome.reason()).contains("Timeout of 2000 ms");
         return place();
     }
 
     private CompletableFuture<Place> place() {
-        return invoker.awaitPlace(FUNCTION, target(endpoint.url("function"), LONG));
+        return invoker.awaitPlace(target(endpoint.url("function"), 1, LONG));
     }
 
     private Outcome outcomeOf(Answer answer) {
@@ -385,13 +389,17 @@ class InvokerTest {
         return invoke(target(endpoint.url(), LONG)).join();
     }
 
-    private CompletableFuture<Outcome> invoke(Target target) {
-        return invoker.awaitPlace(FUNCTION, target)
+    private CompletableFuture<Outcome> invoke(Endpoint target) {
+        return invoker.awaitPlace(target)
                 .thenCompose(place -> place.invoke(() -> "{}".getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static Target target(String url, Duration timeout) {
-        return new Target(url, url.contains("/function/") ? 1 : 5, timeout, false);
+    private static Endpoint target(String url, Duration timeout) {
+        return target(url, 5, timeout);
+    }
+
+    private static Endpoint target(String url, int concurrency, Duration timeout) {
+        return new Endpoint(FUNCTION, URI.create(url), concurrency, timeout, false);
     }
 
     private Invoker invoker(Duration connectTimeout, Duration maxDuration) {

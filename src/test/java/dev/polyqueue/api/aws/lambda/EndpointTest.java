@@ -1,11 +1,14 @@
-package dev.polyqueue.api.aws.lambda.invoke;
+package dev.polyqueue.api.aws.lambda;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.engine.function.FunctionKey;
+import java.net.URI;
+import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TargetTest {
+class EndpointTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
@@ -17,6 +20,9 @@ class TargetTest {
             http://a,                                           http://a
             """)
     void aUrlIsShownWithoutThePartsThatMayBeSecret(String url, String shown) {
-        assertThat(Target.withoutSecrets(url)).isEqualTo(shown);
+        FunctionKey function = new FunctionKey("1", "region", "f");
+
+        assertThat(new Endpoint(function, URI.create(url), 1, Duration.ZERO, false).urlWithoutSecrets())
+                .isEqualTo(shown);
     }
 }
