@@ -48,6 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.model.Filter;
 import software.amazon.awssdk.services.lambda.model.FunctionResponseType;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -282,6 +283,31 @@ class MemoryLimitIT {
                 .mapToInt(queueUrl -> Clients.visibleIn(sqs, queueUrl))
                 .sum();
         assertThat(notHeld).as("messages of 1 MB, with 32 MB for all mappings").isBetween(100 - 32, 99);
+        mappings.forEach(MemoryLimitIT::unmap);
+    }
+
+    /** Each of these hundred patterns takes 3 MB once it is compiled. */
+    @Test
+    void theFiltersOfMappingsDoNotFillTheHeap() {
+        String queueUrl = Clients.createQueue(sqs, "filtered");
+        List<String> mappings = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            String name = "filtered-" + i;
+            List<Filter> filters = IntStream.range(0, 10)
+                    .mapToObj(key -> Filter.builder()
+                            .pattern("{\"body\":{\"%s-%d\":[{\"equals-ignore-case\":\"%s\"}]}}"
+                                    .formatted(name, key, "é".repeat(4_000)))
+                            .build())
+                    .toList();
+            mappings.add(lambda.createEventSourceMapping(create -> create.eventSourceArn(arn(queueUrl))
+                            .functionName(name)
+                            .filterCriteria(criteria -> criteria.filters(filters)))
+                    .uuid());
+        }
+
+        send(sqs, queueUrl, "{}");
+
+        await().atMost(MAX_WAIT).until(() -> Clients.messagesIn(sqs, queueUrl) == 0);
         mappings.forEach(MemoryLimitIT::unmap);
     }
 

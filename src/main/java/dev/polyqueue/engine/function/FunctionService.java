@@ -87,6 +87,12 @@ public class FunctionService {
                 .toList();
     }
 
+    /** The number of an account's mappings in all regions. */
+    @Transactional(readOnly = true)
+    public long countMappings(String account) {
+        return mappings.countByAccount(account);
+    }
+
     /** @throws MappingExistsException if the queue and the function have a mapping */
     public EventSourceMapping createMapping(QueueKey queue, MappingDefinition definition) {
         return change(() -> Optional.of(insert(queue, definition, false))).orElseThrow();

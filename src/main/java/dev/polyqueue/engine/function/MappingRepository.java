@@ -21,5 +21,7 @@ interface MappingRepository extends JpaRepository<MappingEntity, UUID> {
                 queue.account(), queue.region(), queue.name(), functionName);
     }
 
+    long countByAccount(String account);
+
     List<MappingEntity> findByAccountAndRegionOrderById(String account, String region);
 }

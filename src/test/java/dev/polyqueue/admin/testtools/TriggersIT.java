@@ -88,6 +88,14 @@ class TriggersIT extends TriggerFixture {
     }
 
     @Test
+    void aHandlerMustBeOnAHostThatPushesMayReach() {
+        Reply refused = post("queues/orders/triggers", "{'endpoint':'http://169.254.169.254/invocations'}");
+
+        assertThat(failure(refused, 409, "HandlerNotReached")).contains("POLYQUEUE_PUSH_HOSTS");
+        assertThat(countAttached()).isZero();
+    }
+
+    @Test
     void aRemovedTriggerHasReleasedItsWaitingBatchAndReceivesNoMore() {
         String id = attach("orders", WINDOW);
         send("orders", "waiting");

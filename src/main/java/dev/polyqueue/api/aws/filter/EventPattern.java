@@ -38,6 +38,13 @@ public final class EventPattern {
             return pattern.keyCount();
         }
 
+        /** An upper bound on the nodes of the compiled pattern, in which each alternative has a tree of its own. */
+        public long nodes() {
+            long depth =
+                    pattern.keys().mapToLong(key -> key.steps().size()).max().orElseThrow();
+            return Math.min(Clause.MAX_MEASURE, pattern.alternativeCount() * pattern.keyCount()) * depth;
+        }
+
         public long complexity() {
             return pattern.complexity();
         }

@@ -27,6 +27,7 @@ public enum LambdaError {
     FIFO_BATCH_SIZE("BatchSize must be at most %s for a FIFO queue, not %s"),
     UNKNOWN_VALUE("%s may only contain %s, not %s"),
     TOO_MANY("%s may have at most %s entries"),
+    TOO_MANY_MAPPINGS("An account may have at most %s event source mappings"),
     TOO_LONG("%s may have at most %s characters"),
     INVALID_PATTERN("Invalid filter pattern definition: %s"),
     NOT_FOR_SQS("Unsupported %s parameter for given event source type: it is not for SQS queues"),

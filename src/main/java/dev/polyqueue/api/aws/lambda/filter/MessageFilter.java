@@ -1,5 +1,7 @@
 package dev.polyqueue.api.aws.lambda.filter;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.aws.filter.Element;
 import dev.polyqueue.api.aws.filter.EventPattern;
 import dev.polyqueue.api.aws.filter.FilterDeadline;
@@ -14,6 +16,10 @@ import tools.jackson.databind.JsonNode;
 public final class MessageFilter {
 
     private static final String BODY = "body";
+    private static final int MAX_CACHED_PATTERNS = 2_000;
+
+    /** About a megabyte. Without a limit, the combinations of {@code $or} in one pattern can fill any heap. */
+    private static final int MAX_NODES = 5_000;
 
     /** @param body the pattern's member of that name, which decides whether JSON or other bodies can match */
     private record Filter(EventPattern pattern, JsonNode body) {
@@ -23,12 +29,23 @@ public final class MessageFilter {
         }
     }
 
-    private final List<Filter> filters;
+    /**
+     * Compiled patterns by their text. The values are soft, and no mapping keeps one, because a pattern of a few
+     * kilobytes can take many megabytes.
+     */
+    private static final LoadingCache<String, Filter> COMPILED = Caffeine.newBuilder()
+            .maximumSize(MAX_CACHED_PATTERNS)
+            .softValues()
+            .executor(Runnable::run)
+            .build(MessageFilter::compile);
+
+    private final List<String> patterns;
     private final List<String> otherKeys;
 
-    private MessageFilter(List<Filter> filters) {
-        this.filters = filters;
-        this.otherKeys = filters.stream()
+    private MessageFilter(List<String> patterns) {
+        this.patterns = List.copyOf(patterns);
+        this.otherKeys = patterns.stream()
+                .map(COMPILED::get)
                 .flatMap(filter -> filter.pattern().members().stream())
                 .filter(name -> !name.equals(BODY))
                 .distinct()
@@ -41,21 +58,27 @@ public final class MessageFilter {
      * @throws InvalidPatternException if one is not a valid pattern
      */
     public static MessageFilter compile(List<String> patterns) {
-        return new MessageFilter(patterns.stream().map(MessageFilter::compile).toList());
+        return new MessageFilter(patterns);
     }
 
     private static Filter compile(String text) {
         try {
             JsonNode json = Json.readTree(text);
-            return new Filter(EventPattern.compile(json, anySize -> {}), json.path(BODY));
+            return new Filter(EventPattern.compile(json, MessageFilter::checkSize), json.path(BODY));
         } catch (JacksonException e) {
             throw new InvalidPatternException("Filter is not valid JSON");
         }
     }
 
+    private static void checkSize(EventPattern.Size size) {
+        if (size.nodes() > MAX_NODES) {
+            throw InvalidPatternException.tooComplex();
+        }
+    }
+
     /** Whether there are no patterns, so that every message passes. */
     public boolean isEmpty() {
-        return filters.isEmpty();
+        return patterns.isEmpty();
     }
 
     /** The members of a record other than {@code body} that the patterns look at, in alphabetical order. */
@@ -73,7 +96,8 @@ public final class MessageFilter {
         Optional<Element> json = Element.parseObject(body);
         Element plain = Element.parseObject(record).orElseThrow();
         Element document = json.map(parsed -> plain.with(BODY, parsed)).orElse(plain);
-        return filters.stream()
+        return patterns.stream()
+                .map(COMPILED::get)
                 .anyMatch(filter ->
                         filter.accepts(json.isPresent()) && filter.pattern().matches(document, deadline));
     }

@@ -40,6 +40,9 @@ import org.springframework.stereotype.Service;
 @Service
 public class MappingService {
 
+    /** Every server holds each mapping in memory and polls for it, and reads them all again after any change. */
+    private static final int MAX_MAPPINGS = 1_000;
+
     private static final int PAGE_SIZE = 100;
     private static final int MAX_ITEMS = 10_000;
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -94,6 +97,7 @@ public class MappingService {
         Queue queue = queue(source);
         MappingDefinitions.checkTimeout(
                 invocable(function.key()), queue.settings().visibilityTimeout());
+        checkRoom(source.account());
         return unique(source, () -> functions.createMapping(source, definition));
     }
 
@@ -110,7 +114,15 @@ public class MappingService {
         }
         FunctionKey function = new FunctionKey(source.account(), source.region(), "test-handler-" + UUID.randomUUID());
         MappingDefinition definition = define(source, FunctionArn.of(function), members);
+        checkRoom(source.account());
         return functions.attach(source, new FunctionDefinition(endpoint, concurrency, null, false), definition);
+    }
+
+    /** Takes no lock, so simultaneous requests can each exceed the limit by one. */
+    private void checkRoom(String account) {
+        if (functions.countMappings(account) >= MAX_MAPPINGS) {
+            throw LambdaError.TOO_MANY_MAPPINGS.exception(MAX_MAPPINGS);
+        }
     }
 
     /** Removes what {@link #attach} has created, and returns it. Does nothing for any other ID. */

@@ -7,6 +7,9 @@ import dev.polyqueue.testing.Contract;
 import java.net.http.HttpResponse;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
@@ -57,6 +60,47 @@ class ManagementWireIT {
 
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(Management.uuids(lambda.client())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @Contract({})
+    @CsvSource(delimiter = '|', textBlock = """
+            "Tags":{"a\\u0000":"\\u0000","b":"\\udc00"}                             | 202
+            "KMSKeyArn":"\\u0000\\ud800"                                          | 202
+            "FilterCriteria":{"Filters":[{"Pattern":"{\\"a\\":[\\"\\ud800\\"]}"}]} | 202
+            "FilterCriteria":{"Filters":[{"Pattern":"{\\"a\\":[\\"\\u0000\\"]}"}]} | 400
+            "FilterCriteria":{"Filters":[{"Pattern":"{\\"a\\":[1]}\\u0000"}]}      | 400
+            "FilterCriteria":{"Filters":[null]}                                  | 400
+            "FunctionResponseTypes":[null]                                       | 400
+            "Enabled":"perhaps"                                                  | 400
+            "BatchSize":1e999999999999                                           | 400
+            "Topics":1e999999999999                                              | 400
+            """)
+    void oddValuesAreStoredOrRefused(String member, int status) {
+        HttpResponse<String> response = lambda.send("POST", MAPPINGS, mapping().replace("}", "," + member + "}"));
+
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(Management.uuids(lambda.client())).hasSize(status == 202 ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @Contract({})
+    @ValueSource(
+            strings = {
+                MAPPINGS + "/../../_polyqueue/server",
+                MAPPINGS + "/%2e%2e/%2e%2e/_polyqueue/server",
+                MAPPINGS + "/..;/..;/actuator/prometheus",
+                "/2015-03-31/functions/a/b?Action=ListQueues",
+                "/2015-03-31/functions/%00",
+                "/2015-03-31/functions/%ff",
+                "/2017-03-31/tags/%00",
+                MAPPINGS + "?Marker=%00",
+                MAPPINGS + "?FunctionName=%ff"
+            })
+    void aPathOfLambdaLeadsNowhereElse(String target) {
+        HttpResponse<String> response = lambda.send("GET", target, "");
+
+        assertThat(response.statusCode()).as(response.body()).isBetween(400, 499);
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.lambda.model.CreateEventSourceMappingRequest;
 import software.amazon.awssdk.services.lambda.model.CreateEventSourceMappingResponse;
@@ -272,6 +273,28 @@ class MappingApiIT {
         return client.listEventSourceMappingsPaginator(request).eventSourceMappings().stream()
                 .map(EventSourceMappingConfiguration::uuid)
                 .toList();
+    }
+
+    @Test
+    @Contract({})
+    void anAccountHasAtMostAThousandMappingsInAllItsRegions() {
+        JdbcTemplate jdbc = lambda.aws().server.database().jdbc();
+        String queue = lambda.aws().queue();
+        String first = lambda.create(queue, "first").uuid();
+        try {
+            jdbc.update("""
+                    INSERT INTO event_source_mapping
+                    SELECT gen_random_uuid(), account, 'other-region-1', queue_name, 'f' || n, false, batch_size,
+                      window_ms, reports_item_failures, filters, maximum_concurrency, attributes, tags, attached, modified_at
+                    FROM event_source_mapping, generate_series(2, 1000) AS n WHERE id = ?::uuid
+                    """, first);
+
+            assertInvalid(() -> lambda.create(queue, "second")).contains("at most 1000 event source mappings");
+            client.deleteEventSourceMapping(request -> request.uuid(first));
+            assertThat(lambda.create(queue, "second").state()).isEqualTo("Creating");
+        } finally {
+            jdbc.update("DELETE FROM event_source_mapping WHERE account = ?", lambda.aws().account);
+        }
     }
 
     @Test

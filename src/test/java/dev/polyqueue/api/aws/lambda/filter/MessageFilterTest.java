@@ -56,6 +56,24 @@ class MessageFilterTest {
         assertThatThrownBy(() -> MessageFilter.compile(List.of(pattern))).hasMessageContaining("too complex");
     }
 
+    @Test
+    void aShortPatternWhoseCombinationsWouldFillTheMemoryIsRefused() {
+        String combinations = "{\"x\":" + members(9, "{\"$or\":[{\"a\":[1]},{\"b\":[1]}]}");
+        String deepKeys = ",\"y\":" + members(20, "[1]").replace("k", ".".repeat(140)) + "}";
+
+        assertThatThrownBy(() -> MessageFilter.compile(List.of(combinations + deepKeys)))
+                .hasMessageContaining("too complex");
+    }
+
+    @Test
+    void aLongListOfBranchesIsAccepted() {
+        String branches =
+                IntStream.range(0, 200).mapToObj(i -> "{\"k" + i + "\":[1]}").collect(Collectors.joining(","));
+
+        assertThat(matches("{\"k199\":1}", "{\"body\":{\"$or\":[" + branches + "]}}"))
+                .isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "[]", "{}", "{\"body\":1}", "{\"body\":[]}", "{\"body\":[{\"near\":1}]}"})
     void aMalformedPatternIsRefused(String pattern) {
