@@ -28,11 +28,17 @@ export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test SLS_TELEMETRY_DISABLED=
 node_modules/.bin/serverless offline start >> output 2>&1 &
 framework=$!
 disown # or the shell would report its end as a failure
-trap 'kill -KILL $framework 2> /dev/null || true; cat output; call DeleteQueue || true' EXIT
+trap 'kill -KILL $framework 2> /dev/null || true; cat output; clean_up' EXIT
 
 # call <action> [parameters]
 call() {
   curl -fs -o /dev/null --max-time 10 "$ENDPOINT/000000000000/$QUEUE?Action=$1&${2:-}"
+}
+
+clean_up() {
+  for QUEUE in serverless-$$ serverless-$$-triggered; do
+    call DeleteQueue || true
+  done
 }
 
 # await <command>: repeats it for up to five minutes, while the framework runs
@@ -50,7 +56,6 @@ await() {
 await call SendMessage MessageBody=Hello
 await grep -q 'The function got: Hello' output
 
-call DeleteQueue
 QUEUE=$QUEUE-triggered
 curl -fsS -o /dev/null "$ENDPOINT/?Action=CreateQueue&QueueName=$QUEUE&Attribute.1.Name=VisibilityTimeout&Attribute.1.Value=1"
 mapping=$(curl -fsS "$ENDPOINT/2015-03-31/event-source-mappings" -H 'Content-Type: application/json' \
