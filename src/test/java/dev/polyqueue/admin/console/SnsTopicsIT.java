@@ -44,8 +44,7 @@ class SnsTopicsIT {
                 .bean(FunctionService.class)
                 .createFunction(
                         new FunctionKey(sns.account, Sns.REGION, "bill"),
-                        new FunctionDefinition("http://localhost:1", null, null, false))
-                .orElseThrow();
+                        new FunctionDefinition("http://localhost:1", null, null, false));
 
         assertThat(json("").at("/subscriptions/0").hasNonNull("note")).isFalse();
     }

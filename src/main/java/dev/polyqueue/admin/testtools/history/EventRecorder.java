@@ -135,7 +135,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     /** Leaves out the time when the messages return, which the handler may have changed. */
     @Override
-    public void failed(EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason, long visibleAt) {
+    public void failed(EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason) {
         long now = clocks.now(queue.account());
         add(
                 queue,

@@ -162,7 +162,7 @@ final class Leases {
     }
 
     /** When a failed message becomes visible; may have passed. */
-    long returnsAt(Receipt receipt) {
+    private long returnsAt(Receipt receipt) {
         long timeout = queue().settings().visibilityTimeout().toMillis();
         return receipt.receivedAt() + Math.max(timeout, MIN_VISIBILITY_MILLIS);
     }

@@ -27,7 +27,7 @@ class MappingMetrics implements MappingObserver {
     }
 
     @Override
-    public void failed(EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason, long visibleAt) {
+    public void failed(EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason) {
         count(mapping, "failed", receipts.size());
     }
 

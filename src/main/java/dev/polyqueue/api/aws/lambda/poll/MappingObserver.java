@@ -27,12 +27,9 @@ public interface MappingObserver {
     /**
      * Messages have failed and stay in the queue. If the mapping has hidden them for longer than the visibility
      * timeout, a change of their visibility follows.
-     *
-     * @param visibleAt when the last of them returns, unless the handler has changed its visibility; epoch milliseconds
-     *     of the account's clock, which may have passed
      */
     default void failed(
-            EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason, long visibleAt) {}
+            EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason) {}
 
     /** Messages match no filter. Their deletion follows. */
     default void filtered(EventSourceMapping mapping, Queue queue, List<Receipt> receipts) {}

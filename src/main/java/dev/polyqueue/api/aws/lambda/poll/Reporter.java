@@ -70,8 +70,8 @@ final class Reporter {
         }
     }
 
-    void failed(Queue queue, List<Receipt> receipts, String reason, long visibleAt) {
-        tell(observer -> observer.failed(mapping.get(), queue, receipts, reason, visibleAt));
+    void failed(Queue queue, List<Receipt> receipts, String reason) {
+        tell(observer -> observer.failed(mapping.get(), queue, receipts, reason));
         remember("leaves a failed message in the queue", reason);
     }
 

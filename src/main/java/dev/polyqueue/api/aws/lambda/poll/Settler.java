@@ -72,9 +72,7 @@ final class Settler {
         if (failed.isEmpty()) {
             return;
         }
-        List<Receipt> receipts = HeldMessage.receipts(failed);
-        long visibleAt = receipts.stream().mapToLong(leases::returnsAt).max().orElseThrow();
-        reporter.failed(leases.queue(), receipts, reason, visibleAt);
+        reporter.failed(leases.queue(), HeldMessage.receipts(failed), reason);
         List<HeldMessage> returning = new ArrayList<>(failed);
         returning.addAll(followers);
         leases.fail(returning);

@@ -337,8 +337,7 @@ class TopicSubscriptionIT {
                 .bean(FunctionService.class)
                 .createFunction(
                         new FunctionKey(sns.account, Sns.REGION, "bill"),
-                        new FunctionDefinition(url, null, null, false))
-                .orElseThrow();
+                        new FunctionDefinition(url, null, null, false));
     }
 
     private void blockHandler() {
