@@ -28,8 +28,7 @@ public interface MappingObserver {
      * Messages have failed and stay in the queue. If the mapping has hidden them for longer than the visibility
      * timeout, a change of their visibility follows.
      */
-    default void failed(
-            EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason) {}
+    default void failed(EventSourceMapping mapping, Queue queue, List<Receipt> receipts, String reason) {}
 
     /** Messages match no filter. Their deletion follows. */
     default void filtered(EventSourceMapping mapping, Queue queue, List<Receipt> receipts) {}

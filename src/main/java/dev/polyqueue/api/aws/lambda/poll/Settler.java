@@ -2,7 +2,6 @@ package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.engine.function.MappingDefinition;
-import dev.polyqueue.engine.message.Receipt;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
