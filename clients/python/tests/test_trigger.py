@@ -165,7 +165,8 @@ def test_a_trigger_ends_with_its_test_or_fixture(project, monkeypatch):
     project.makeini("[pytest]\npolyqueue_queues = queues.yaml")
     project.makepyfile(
         """
-        import boto3, pytest, threading
+        import boto3
+        import pytest, threading
 
         def send(polyqueue):
             boto3.client("sqs").send_message(QueueUrl=polyqueue.queue_url("orders"), MessageBody="a")
@@ -174,8 +175,19 @@ def test_a_trigger_ends_with_its_test_or_fixture(project, monkeypatch):
         def for_the_class(polyqueue_session):
             polyqueue_session.trigger("orders", lambda event, context: None)
 
-        def test_own(polyqueue):
-            polyqueue.trigger("orders", lambda event, context: None)
+        # The guide to testing quotes this
+        def test_an_order_is_billed(polyqueue):
+            billed = []
+
+            def handler(event, context):
+                billed.extend(record["body"] for record in event["Records"])
+
+            polyqueue.trigger("orders", handler)
+
+            boto3.client("sqs").send_message(QueueUrl=polyqueue.queue_url("orders"), MessageBody="42")
+
+            polyqueue.expect("orders", "deleted")
+            assert billed == ["42"]
 
         @pytest.mark.usefixtures("for_the_class")
         class TestShared:

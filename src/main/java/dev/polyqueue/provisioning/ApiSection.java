@@ -1,5 +1,6 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.Clocks;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
@@ -48,7 +50,19 @@ public interface ApiSection {
         default void checkQueues(
                 EngineServices engine, Function<QueueKey, Optional<Duration>> visibilityTimeouts, Problems problems) {}
 
-        /** Runs both checks for all sections that are applied together. */
+        /** Whether a function is declared here, and so will have an endpoint. Only Lambda tells. */
+        default boolean declares(FunctionKey function) {
+            return false;
+        }
+
+        /**
+         * Checks references to functions, which another section may be about to create.
+         *
+         * @param declared tells whether any section declares a function
+         */
+        default void checkFunctions(EngineServices engine, Predicate<FunctionKey> declared, Problems problems) {}
+
+        /** Runs all checks for all sections that are applied together. */
         static void checkAll(List<Declarations> all, EngineServices engine, Problems problems) {
             Function<QueueKey, Optional<Duration>> visibilityTimeouts = key -> all.stream()
                     .flatMap(each -> each.visibilityTimeout(engine, key).stream())
@@ -59,6 +73,7 @@ public interface ApiSection {
             for (Declarations each : all) {
                 each.check(engine, problems);
                 each.checkQueues(engine, visibilityTimeouts, problems);
+                each.checkFunctions(engine, key -> all.stream().anyMatch(other -> other.declares(key)), problems);
             }
         }
 

@@ -54,6 +54,21 @@ class JUnitTriggerIT {
         return sqs.sendMessage(send -> send.queueUrl(orders).messageBody(body)).messageId();
     }
 
+    /** The guide to testing quotes this. */
+    @Test
+    void anOrderIsBilled() {
+        List<String> billed = new CopyOnWriteArrayList<>();
+        polyqueue.trigger("orders", handler((event, context) -> {
+            event.getRecords().forEach(message -> billed.add(message.getBody()));
+            return "done";
+        }));
+
+        sqs.sendMessage(send -> send.queueUrl(polyqueue.queueUrl("orders")).messageBody("42"));
+
+        polyqueue.expect(deleted("orders"), Duration.ofMinutes(1));
+        assertThat(billed).containsExactly("42");
+    }
+
     @Test
     void theHandlerGetsBatchesAndAContext() {
         List<Integer> sizes = new CopyOnWriteArrayList<>();

@@ -119,6 +119,26 @@ class DeclaredFunctionsIT {
     }
 
     @Test
+    void aSubscriptionMustNameAFunctionThatIsInTheFileOrOnTheServer() {
+        Reply refused = declare("""
+                sns:
+                  topics:
+                    - name: news
+                      subscriptions:
+                        - {function: "billing:live"}
+                        - {function: mailer}
+                        - {function: biling}
+                lambda: {functions: [{name: mailer, endpoint: 'http://localhost:9'}]}
+                """);
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.at("/detail").stringValue().lines().skip(1))
+                .containsExactly("queues:7:22: the function biling has no endpoint in this account and region;"
+                        + " declare it, or set POLYQUEUE_LAMBDA_ENDPOINT");
+        assertThat(functions()).containsExactly(declared.function());
+    }
+
+    @Test
     void aTriggerThatHasOutlivedItsQueueCanBeDeclaredAgain() {
         account.tools.sqs.deleteQueue(request -> request.queueUrl(account.url("orders")));
 

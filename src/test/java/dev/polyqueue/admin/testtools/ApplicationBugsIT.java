@@ -230,8 +230,12 @@ class ApplicationBugsIT {
         sns.subscribe(topic, "lambda", "arn:aws:lambda:us-east-1:" + account.number + ":function:bill", Map.of());
         sns.subscribe(topic, "sms", "+15550100", Map.of());
         sns.publish(topic, "order");
-        assertThat(values(account.get("events?type=pushed&atLeast=2&wait=60s"), "body"))
-                .hasSize(2);
+        assertThat(values(account.get("events?type=skipped&atLeast=1&wait=60s"), "reason"))
+                .singleElement()
+                .asString()
+                .startsWith("The function bill has no endpoint");
+        assertThat(values(account.get("events?type=pushed&atLeast=1&wait=60s"), "endpoint"))
+                .containsExactly("+15550100");
 
         assertThat(account.get("warnings").body().toString())
                 .contains("The function bill has no endpoint", "POLYQUEUE_LAMBDA_ENDPOINT")

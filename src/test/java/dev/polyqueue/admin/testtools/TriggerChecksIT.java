@@ -41,6 +41,26 @@ class TriggerChecksIT extends TriggerFixture {
     }
 
     @Test
+    void aFailedCheckNamesTheBatchingWindowUnlessTheFunctionHasFailed() {
+        String check = "events?queue=orders&type=deleted&atLeast=1";
+        must("clock/freeze", "");
+        endpoint.answering(FAILURE);
+        attach("orders", "'MaximumBatchingWindowInSeconds':20");
+        send("orders", "a");
+        awaitEvents("type=received&atLeast=1", "type");
+
+        assertThat(failure(tools.get(check), 408, "Timeout"))
+                .contains("trigger has a batching window of 20 s, in which messages wait, and advance ends it")
+                .doesNotContain("never deleted");
+
+        must("clock/advance", "{'by':'20s'}");
+        awaitEvents("type=invokeFailed&atLeast=1", "type");
+        assertThat(failure(tools.get(check), 408, "Timeout"))
+                .contains("never deleted", FAILURE_REASON)
+                .doesNotContain("batching window");
+    }
+
+    @Test
     void anUnexpectedDeadLetterIsExplainedByTheFailure() {
         endpoint.answering(FAILURE);
         attach("quick");
@@ -78,7 +98,8 @@ class TriggerChecksIT extends TriggerFixture {
 
         declaredEndpoint.start();
         awaitEvents("type=deleted", "type");
-        assertThat(failure(tools.get("events?type=expired&atLeast=1"), 408, "Timeout")).doesNotContain("cannot reach");
+        assertThat(failure(tools.get("events?type=expired&atLeast=1"), 408, "Timeout"))
+                .doesNotContain("cannot reach");
     }
 
     @Test

@@ -72,6 +72,18 @@ class TriggersIT extends TriggerFixture {
     }
 
     @Test
+    void aTopicIsRefusedWithAHint() {
+        String file = CreatedAccount.body("sns: {topics: [{name: news}]}");
+        assertThat(tools.request("PUT", "accounts/" + tools.number, file).status())
+                .isEqualTo(200);
+
+        assertThat(failure(post("queues/news/triggers", request()), 409, "UnknownQueue"))
+                .contains("A topic has that name, but this call is for a queue.");
+        assertThat(failure(post("queues/new/triggers", request()), 409, "UnknownQueue"))
+                .doesNotContain("A topic");
+    }
+
+    @Test
     void anUnknownQueueOrAnUnreachableHandlerFailsAtOnce() {
         assertThat(failure(post("queues/order/triggers", request()), 409, "UnknownQueue"))
                 .contains("Did you mean orders?");

@@ -112,9 +112,8 @@ final class EventExplanation {
      * consumer that never got its input.
      */
     private Stream<MessageEvent> skipped(List<MessageEvent> events) {
-        List<MessageEvent> all = events.stream()
-                .filter(event -> event.type() == EventType.SKIPPED)
-                .toList();
+        List<MessageEvent> all =
+                events.stream().filter(MessageEvent::isNotSelected).toList();
         List<MessageEvent> direct = all.stream()
                 .map(event -> filter.sources().isAboutQueues()
                         ? event.narrowedTo(each -> feedsQueue(((InTopic) event.source()).topic(), each))

@@ -6,7 +6,9 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.api.aws.lambda.poll.ActiveMapping;
 import dev.polyqueue.api.aws.lambda.poll.Pollers;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Component;
@@ -36,6 +38,14 @@ final class MappedQueues {
                         .filter(active -> source instanceof InQueue in
                                 && in.queue().key().equals(active.mapping().queue())))
                 .toList();
+    }
+
+    /** The batching window of a mapping that polls the source; empty if none has one. */
+    Optional<Duration> batchingWindow(EventSource source) {
+        return of(List.of(source)).stream()
+                .map(active -> active.mapping().definition().window())
+                .filter(window -> !window.isZero())
+                .max(Comparator.naturalOrder());
     }
 
     /** Says, in a line for each, which of the mappings do not reach their functions. */

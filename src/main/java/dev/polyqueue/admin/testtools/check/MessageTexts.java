@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -32,10 +33,12 @@ final class MessageTexts {
 
     private final SourceNames names;
     private final Clocks clocks;
+    private final MappedQueues mappedQueues;
 
-    MessageTexts(SourceNames names, Clocks clocks) {
+    MessageTexts(SourceNames names, Clocks clocks, MappedQueues mappedQueues) {
         this.names = names;
         this.clocks = clocks;
+        this.mappedQueues = mappedQueues;
     }
 
     /** Describes the states of the first few messages, each on a new line. Messages in the same state share a line. */
@@ -93,6 +96,7 @@ final class MessageTexts {
                 copy.receives(),
                 isHidden(copy),
                 isFiltered,
+                batchingWindow(copy),
                 failure(copy));
     }
 
@@ -144,6 +148,11 @@ final class MessageTexts {
     private String state(MessageCopy copy) {
         MessageEvent last = copy.last();
         String where = names.label(copy.source());
+        Optional<Duration> window = batchingWindow(copy);
+        if (window.isPresent()) {
+            return "is in flight in " + where + " and has no outcome yet. The queue's trigger has a batching window of "
+                    + FailureTexts.duration(window.get()) + ", in which messages wait, and advance ends it";
+        }
         String received = "was received " + FailureTexts.count(copy.receives(), "time");
         String receivedAnd = copy.receives() == 0 ? "was " : received + " and ";
         String remaining = " for another " + FailureTexts.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
@@ -178,6 +187,15 @@ final class MessageTexts {
             case PUSH_ABANDONED ->
                 "was given up by " + where + " after " + FailureTexts.count(last.attempts(), "attempt") + reason;
         };
+    }
+
+    /** The batching window in which the message may be waiting; empty if its latest delivery has had an outcome. */
+    private Optional<Duration> batchingWindow(MessageCopy copy) {
+        MessageEvent failure = copy.failure();
+        boolean hasFailed = failure != null && failure.attempts() == copy.last().attempts();
+        return copy.receives() > 0 && copy.isInFlight(now(copy)) && !hasFailed
+                ? mappedQueues.batchingWindow(copy.source())
+                : Optional.empty();
     }
 
     private boolean isHidden(MessageCopy copy) {

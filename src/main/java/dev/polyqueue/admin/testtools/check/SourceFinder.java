@@ -187,7 +187,9 @@ final class SourceFinder {
             List<String> known = selected(all, new SourceFilter(null, null, null, null, filter.region())).stream()
                     .map(names::name)
                     .toList();
-            String text = missing(kind, name, where, known) + elsewhere(accounts, filter.whole(), name);
+            String text = missing(kind, name, where, known)
+                    + (isTopic ? "" : topicHint(accounts, name))
+                    + elsewhere(accounts, filter.whole(), name);
             return new CheckFailedException(status, isTopic ? "UnknownTopic" : "UnknownQueue", text, accounts);
         }
         List<String> known = parents.stream()
@@ -203,6 +205,12 @@ final class SourceFinder {
                 known);
         return new CheckFailedException(
                 status, isTopic ? "UnknownSubscription" : "UnknownConsumerGroup", text, accounts);
+    }
+
+    private String topicHint(Set<String> accounts, String name) {
+        boolean isTopic = topics.search(accounts, name, MAX_TOPICS).stream()
+                .anyMatch(topic -> topic.key().name().equals(name));
+        return isTopic ? " A topic has that name, but this call is for a queue." : "";
     }
 
     private static String missing(String kind, String name, String where, List<String> known) {

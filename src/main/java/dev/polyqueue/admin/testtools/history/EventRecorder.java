@@ -5,6 +5,8 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
 import dev.polyqueue.api.aws.lambda.poll.MappingObserver;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.DeadLetterTarget;
@@ -19,6 +21,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListener;
 import dev.polyqueue.engine.time.Clocks;
@@ -269,7 +272,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     : List.of(attempt(EventType.CONFIRMATION_FAILED, push, why));
         } else {
             events = switch (outcome) {
-                case DELIVERED -> List.of(attempt(EventType.PUSHED, push, why));
+                case DELIVERED ->
+                    List.of(attempt(isSkipped(push, reason) ? EventType.SKIPPED : EventType.PUSHED, push, why));
                 case FAILED -> List.of(attempt(EventType.PUSH_FAILED, push, why));
                 case DROPPED -> abandoned(push, why, why);
                 case DEAD_LETTERED ->
@@ -281,6 +285,13 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
             };
         }
         history.add(push.topic().account(), events);
+    }
+
+    /** A function that was not invoked must not satisfy a check for a push, as a text message that was not sent does. */
+    private static boolean isSkipped(Push push, @Nullable String whyNotSent) {
+        return whyNotSent != null
+                && push.topic().key().provider() == Provider.AWS
+                && SubscriptionAttributes.of(push.subscription()).protocol() == SubscriptionProtocol.LAMBDA;
     }
 
     private List<LoggedEvent> abandoned(Push push, String why, String fate) {

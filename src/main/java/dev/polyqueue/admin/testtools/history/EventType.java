@@ -28,7 +28,10 @@ public enum EventType {
     PURGED("purged"),
     /** Accepted by a topic. */
     PUBLISHED("published"),
-    /** Not delivered to some subscriptions, for example because of their filters. One event covers all of them. */
+    /**
+     * Not delivered to some subscriptions, for example because of their filters. One event covers all of them, except
+     * that each function without an endpoint has its own.
+     */
     SKIPPED("skipped"),
     /** Accepted by the endpoint of a subscription. */
     PUSHED("pushed"),

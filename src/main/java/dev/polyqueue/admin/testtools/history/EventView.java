@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code received}, {@code extended}, {@code released}, {@code invokeFailed} (a Lambda function has failed),
  *     {@code deadLettered}, {@code redriven}, {@code deleted}, {@code expired} or {@code purged}. In a topic:
  *     {@code published}, {@code deduplicated}, {@code skipped} (one event for all subscriptions that did not select the
- *     message or are not confirmed), {@code pushed}, {@code pushFailed}, {@code pushAbandoned} or
- *     {@code confirmationFailed}
+ *     message or are not confirmed, and one for each function without an endpoint), {@code pushed}, {@code pushFailed},
+ *     {@code pushAbandoned} or {@code confirmationFailed}
  * @param time by the account's clock
  * @param api the API of the queue or topic: {@code SQS}, {@code SNS}, {@code OCI} or {@code MNS}
  * @param queue the queue's name; absent in topic events. An OCI dead-letter queue has its source queue's name followed

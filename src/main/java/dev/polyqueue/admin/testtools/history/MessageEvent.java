@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param time epoch milliseconds of the account's clock
  * @param visibleAt when the message becomes visible, in epoch milliseconds; 0 if not applicable
  * @param attempts the receive count, or the number of push attempts
- * @param detail the receiving client's address, the reason for a failed push or invocation or for a deletion by a
- *     filter, or a skipped message's tag; otherwise null
+ * @param detail the receiving client's address, the reason for a failed or skipped push, a failed invocation or a
+ *     deletion by a filter, or the tag of a message that {@link #isNotSelected is not selected}; otherwise null
  */
 public record MessageEvent(
         long number,
@@ -32,6 +32,14 @@ public record MessageEvent(
         long visibleAt,
         int attempts,
         @Nullable String detail) {
+
+    /**
+     * Whether subscriptions were skipped when the message was published. A function without an endpoint is skipped
+     * later, in an attempt to push.
+     */
+    public boolean isNotSelected() {
+        return type == EventType.SKIPPED && attempts == 0;
+    }
 
     /**
      * Limits a {@code skipped} event to the matching subscriptions, possibly none. Other events are returned unchanged.

@@ -167,7 +167,7 @@ public final class SourceNames {
         if (!(event.source() instanceof InTopic in)) {
             return event.type() == EventType.RECEIVED ? null : event.detail();
         }
-        if (event.type() != EventType.SKIPPED) {
+        if (!event.isNotSelected()) {
             return event.detail();
         }
         byte[] body = event.message().body();

@@ -72,7 +72,7 @@ public final class TracedMessage {
     synchronized List<MessageCopy> copies() {
         Map<Object, MessageCopy> copies = new LinkedHashMap<>();
         for (MessageEvent event : events) {
-            if (event.type() != EventType.DEDUPLICATED && event.type() != EventType.SKIPPED) {
+            if (event.type() != EventType.DEDUPLICATED && !event.isNotSelected()) {
                 for (EventSource source : event.source().split()) {
                     copies.compute(
                             source.identity(),

@@ -80,6 +80,11 @@ public final class LambdaSection implements ApiSection {
         }
 
         @Override
+        public boolean declares(FunctionKey function) {
+            return functions.stream().anyMatch(each -> each.key().equals(function));
+        }
+
+        @Override
         public void apply(EngineServices engine, Reconciler reconciler, Problems problems) {
             FunctionService service = service(engine);
             for (DeclaredFunction function : functions) {

@@ -3,10 +3,12 @@ package dev.polyqueue.api.aws.sns.provisioning;
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.subscription.SubscriptionRules;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
@@ -15,6 +17,7 @@ import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.provisioning.ApiSection.Declared;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
@@ -22,15 +25,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A subscription that a queue file or a console request declares. Its protocol and endpoint identify it. It is created
  * as confirmed, because the server applies its files before it can answer a confirmation request.
  *
+ * @param functionLocation the location of the key {@code function}; null if the declaration has none
  * @param oneRegion as in {@link SubscriptionRules}
  */
 record DeclaredSubscription(
         Location location,
+        @Nullable Location functionLocation,
         TopicKey topic,
         String protocol,
         String endpoint,
@@ -65,6 +72,20 @@ record DeclaredSubscription(
      */
     void check(Topic present, TopicDefinition changed) {
         findConfirmed(present).ifPresentOrElse(existing -> applyTo(existing, changed), () -> draft(changed));
+    }
+
+    /** Checks the function that the key {@code function} names. As in Subscribe, an ARN is not looked up. */
+    void checkFunction(Predicate<FunctionKey> hasEndpoint, Problems problems) {
+        if (functionLocation == null) {
+            return;
+        }
+        FunctionKey function = FunctionArn.parse(endpoint).orElseThrow().key();
+        if (!hasEndpoint.test(function)) {
+            problems.add(
+                    functionLocation,
+                    "the function " + function.name() + " has no endpoint in this account and region;"
+                            + " declare it, or set POLYQUEUE_LAMBDA_ENDPOINT");
+        }
     }
 
     void apply(TopicService topics, Reconciler reconciler) {

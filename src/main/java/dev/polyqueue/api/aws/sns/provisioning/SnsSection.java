@@ -2,6 +2,8 @@ package dev.polyqueue.api.aws.sns.provisioning;
 
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -14,6 +16,7 @@ import dev.polyqueue.provisioning.Reconciler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -52,6 +55,15 @@ public final class SnsSection implements ApiSection {
         @Override
         public void check(EngineServices engine, Problems problems) {
             topics.forEach(topic -> topic.check(engine, problems));
+        }
+
+        @Override
+        public void checkFunctions(EngineServices engine, Predicate<FunctionKey> declared, Problems problems) {
+            Predicate<FunctionKey> hasEndpoint = declared.or(function ->
+                    engine.beans().getBean(Endpoints.class).find(function).isPresent());
+            for (DeclaredTopic topic : topics) {
+                topic.subscriptions().forEach(subscription -> subscription.checkFunction(hasEndpoint, problems));
+            }
         }
 
         @Override

@@ -157,7 +157,13 @@ final class SubscriptionReader {
 
     private DeclaredSubscription declared(String protocol, String endpoint, Map<String, String> attributes) {
         return new DeclaredSubscription(
-                section.location(), rules.topic().key(), protocol, endpoint, attributes, rules.oneRegion());
+                section.location(),
+                section.value(FUNCTION) == null ? null : section.location(FUNCTION),
+                rules.topic().key(),
+                protocol,
+                endpoint,
+                attributes,
+                rules.oneRegion());
     }
 
     private @Nullable String redrivePolicy() {

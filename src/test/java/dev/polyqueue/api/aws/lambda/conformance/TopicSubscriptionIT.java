@@ -305,7 +305,12 @@ class TopicSubscriptionIT {
 
         advance(SIX_HOURS + 1);
         assertThat(sns.bodies(deadLetters)).isEmpty();
-        assertThat(tools.get("events?type=pushed").body().toString()).contains("The function bill has no endpoint");
+        assertThat(tools.get("events?type=skipped").body().toString()).contains("The function bill has no endpoint");
+        assertThat(tools.get("events?type=pushed&exactly=0").status()).isEqualTo(200);
+        assertThat(tools.get("events?type=pushed&atLeast=1").at("/detail").stringValue())
+                .containsOnlyOnce("was skipped by topic")
+                .contains("(The function bill has no endpoint")
+                .doesNotContain("likewise", "not pushed yet");
     }
 
     @Test
