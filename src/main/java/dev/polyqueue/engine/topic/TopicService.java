@@ -127,6 +127,9 @@ public class TopicService {
      */
     @Transactional(readOnly = true)
     public List<Topic> search(@Nullable Set<String> accounts, String part, int limit) {
+        if (part.indexOf('\0') >= 0) { // PostgreSQL accepts no text that contains it
+            return List.of();
+        }
         return toTopics(
                 accounts == null
                         ? repository.findByNameContainingIgnoreCaseOrderByNameAscAccountAscRegionAsc(

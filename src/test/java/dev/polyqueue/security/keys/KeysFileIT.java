@@ -247,6 +247,7 @@ class KeysFileIT {
             List<String> actions = new ArrayList<>(actionsOf(format.section() + "QueueAdminAdapter"));
             if (format.section().equals("sqs")) { // one key signs for all of AWS
                 actions.addAll(actionsOf("snsActionCatalog"));
+                actions.addAll(actionsOf("lambdaActionCatalog"));
                 actions.remove("GetCallerIdentity"); // needs no right
             }
             assertThat(format.actions()).hasSameElementsAs(actions);

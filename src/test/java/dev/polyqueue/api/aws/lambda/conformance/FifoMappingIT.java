@@ -105,11 +105,11 @@ class FifoMappingIT {
     @Test
     @Contract(value = "4", evidence = Evidence.ASSUMED)
     void aMessageThatTakesTheFiltersTooLongFailsWithThoseThatFollow() {
-        // Each of 1,000 alternatives tries 50 wildcards on 100,000 values.
-        String anyOfTen = "{\"$or\":[" + join(10, "{\"k\":[1,1%d]}") + "]}";
-        String slow = "{\"body\":{\"a\":[%s],\"b\":%2$s,\"c\":%2$s,\"d\":%2$s}}"
-                .formatted(join(50, "{\"wildcard\":\"*x%d*\"}"), anyOfTen);
-        String others = "\"b\":{\"k\":1},\"c\":{\"k\":1},\"d\":{\"k\":1}}";
+        // Each of 529 alternatives tries 100 wildcards on 100,000 values.
+        String anyOf = "{\"$or\":[" + join(23, "{\"k\":[1,1%d]}") + "]}";
+        String slow =
+                "{\"body\":{\"a\":[%s],\"b\":%2$s,\"c\":%2$s}}".formatted(join(100, "{\"wildcard\":\"*x%d*\"}"), anyOf);
+        String others = "\"b\":{\"k\":1},\"c\":{\"k\":1}}";
         queue.sendToGroup("group", "{\"a\":[" + join(100_000, "\"%d\"") + "]," + others);
         queue.sendToGroup("group", "{\"a\":\"x0\"," + others);
 
