@@ -103,8 +103,11 @@ export interface Polyqueue {
   requests(action?: string, options?: RequestCriteria): Promise<LoggedRequest[]>;
   requests(options: RequestCriteria): Promise<LoggedRequest[]>;
 
-  /** Waits until the queue has no visible, delayed or in-flight messages. */
-  awaitIdle(queue: string, options?: Wait): Promise<void>;
+  /**
+   * Waits until the queue has no visible, delayed or in-flight messages. Once one of an OCI queue's consumer groups has
+   * been polled, it ignores those that never have been.
+   */
+  awaitIdle(queue: string, options?: Wait & InConsumerGroup): Promise<void>;
 
   /**
    * Invokes a Lambda handler with the messages of an SQS queue, as an event source mapping does. Rejects with
@@ -152,9 +155,7 @@ export interface Polyqueue {
    */
   advanceUntilDeadLettered(
     queue: string,
-    options?: Wait & {
-      /** The display name of an OCI consumer group. */
-      consumerGroup?: string;
+    options?: Wait & InConsumerGroup & {
       /** The real time that the consumer gets to delete the message, 1.5 seconds by default. */
       processingTime?: Duration;
     },
@@ -199,6 +200,11 @@ export interface Wait {
   wait?: Duration;
 }
 
+export interface InConsumerGroup {
+  /** Limits the call to the OCI consumer group with this display name or OCID. */
+  consumerGroup?: string;
+}
+
 export interface Count extends Wait {
   /** The minimum number of matches, 1 by default. */
   atLeast?: number;
@@ -211,10 +217,10 @@ export interface Count extends Wait {
 }
 
 /** Body criteria also look inside Base64 and envelopes, unless raw is set. They never look inside a JSON string. */
-export interface EventCriteria {
+export interface EventCriteria extends InConsumerGroup {
   /** Values in a JSON body by path, such as { orderId: '42', 'customer.emails.0': 'a@b.example' }. 10 does not match '10'. */
   fields?: Record<string, unknown>;
-  /** A number matches only an attribute of the type Number. A string matches the text of any type. */
+  /** Compared as in a filter: a number matches the type Number, and a string any other. OCI's have no type and match both. */
   attributes?: Record<string, string | number>;
   body?: string;
   bodyContains?: string;
@@ -222,8 +228,7 @@ export interface EventCriteria {
   raw?: boolean;
   messageId?: string;
   messageGroup?: string;
-  consumerGroup?: string;
-  /** The subscription's name, ARN, endpoint or queue name. */
+  /** The subscription's name, ARN or endpoint, or the name of its queue or function. */
   subscription?: string;
   /** Matches only events after the event or request with this number. */
   after?: number;
@@ -263,7 +268,7 @@ export interface QueueEvent {
 /** A batch request counts as failed even if only some of its entries failed. */
 export type Outcome = 'succeeded' | 'failed' | 'dropped';
 
-export interface RequestCriteria {
+export interface RequestCriteria extends InConsumerGroup {
   queue?: string;
   topic?: string;
   outcome?: Outcome;
@@ -283,6 +288,7 @@ export interface LoggedRequest {
   api: string;
   action: string;
   queue?: string;
+  consumerGroup?: string;
   topic?: string;
   caller: string;
   status?: number;
@@ -297,7 +303,7 @@ export interface LoggedRequest {
 }
 
 /** Set one of error, drop, duplicate and reorder, or a delay, or one of them with a delay. */
-export interface FaultOptions {
+export interface FaultOptions extends InConsumerGroup {
   /** Limits the fault to this queue. By default, it applies to all. */
   queue?: string;
   /** Limits the fault to requests for this topic, such as Publish. Use it instead of queue. */

@@ -14,8 +14,8 @@ const LONGEST_WAIT_MILLIS = 600_000; // the server's limit
 const ACCOUNT_MODES = ['per-test', 'shared', 'default'];
 const COUNT = ['atLeast', 'exactly', 'wait', 'settle', 'allowPending'];
 const EVENT = ['fields', 'attributes', 'body', 'bodyContains', 'raw', 'messageId', 'messageGroup', 'consumerGroup', 'subscription', 'after'];
-const REQUEST = ['queue', 'topic', 'outcome', 'error', 'fault', 'after'];
-const FAULT = ['queue', 'topic', 'error', 'entries', 'delay', 'drop', 'duplicate', 'reorder', 'times', 'probability', 'seed', 'expiresIn'];
+const REQUEST = ['queue', 'consumerGroup', 'topic', 'outcome', 'error', 'fault', 'after'];
+const FAULT = ['queue', 'consumerGroup', 'topic', 'error', 'entries', 'delay', 'drop', 'duplicate', 'reorder', 'times', 'probability', 'seed', 'expiresIn'];
 const TRIGGER = ['batchSize', 'batchingWindowSeconds', 'reportBatchItemFailures', 'filters', 'concurrency'];
 /** The options that narrow a check or a fault. Silently dropping one would match more than was meant. */
 const SELECTING = [...EVENT, ...REQUEST, 'endpoint', 'atLeast', 'exactly', 'hits'];
@@ -114,7 +114,7 @@ class Polyqueue {
   }
 
   async awaitIdle(queue, options) {
-    await this.#call('GET', `queues/${encodeURIComponent(queue)}/idle`, this.#waiting(checked(options, ['wait'])));
+    await this.#call('GET', `queues/${encodeURIComponent(queue)}/idle`, this.#waiting(checked(options, ['consumerGroup', 'wait'])));
   }
 
   async trigger(queue, handler, options) {

@@ -240,14 +240,17 @@ class Polyqueue:
 
         Args:
             action: the API's name for the action. It also matches the batch form.
-            criteria: ``queue``, ``topic``, ``outcome`` (succeeded, failed or dropped), ``error`` (a code), ``fault``
-                (a :class:`Fault` that hit the request) and ``after``.
+            criteria: ``queue``, ``consumer_group``, ``topic``, ``outcome`` (succeeded, failed or dropped), ``error``
+                (a code), ``fault`` (a :class:`Fault` that hit the request) and ``after``.
         """
         return self._list("requests", _request_query(action, **criteria))
 
-    def await_idle(self, queue: str, *, wait: Duration | None = None) -> None:
-        """Waits until the queue has no visible, delayed or in-flight messages."""
-        self._call("GET", f"queues/{_quote(queue)}/idle", wait=self._wait(wait))
+    def await_idle(self, queue: str, *, consumer_group: str | None = None, wait: Duration | None = None) -> None:
+        """Waits until the queue, or one OCI consumer group, has no visible, delayed or in-flight messages.
+
+        Once one of a queue's consumer groups has been polled, it ignores those that never have been.
+        """
+        self._call("GET", f"queues/{_quote(queue)}/idle", consumerGroup=consumer_group, wait=self._wait(wait))
 
     # Functions
 
@@ -304,6 +307,7 @@ class Polyqueue:
         action: str | None = None,
         *,
         queue: str | None = None,
+        consumer_group: str | None = None,
         topic: str | None = None,
         error: bool | str | None = None,
         entries: int | None = None,
@@ -323,6 +327,7 @@ class Polyqueue:
         Args:
             action: limits the fault to this API action and its batch form.
             queue: limits the fault to this queue.
+            consumer_group: limits the fault to the OCI consumer group with this display name or OCID.
             topic: limits the fault to requests for this topic, such as Publish. Use it instead of ``queue``.
             error: an API error code, or True for an error that the SDKs do not retry.
             entries: with an error, fails only that many entries of a batch.
@@ -338,6 +343,7 @@ class Polyqueue:
         fault = {
             "action": action,
             "queue": queue,
+            "consumerGroup": consumer_group,
             "topic": topic,
             "error": error,
             "entries": entries,
@@ -385,7 +391,7 @@ class Polyqueue:
 
         Args:
             queue: the queue's name.
-            consumer_group: the display name of an OCI consumer group.
+            consumer_group: the display name or OCID of an OCI consumer group.
             wait: how long to wait for each delivery.
             processing_time: the real time that the consumer gets to delete the message, 1.5 seconds by default.
         """
@@ -569,6 +575,7 @@ def _request_query(
     action: str | None,
     *,
     queue: str | None = None,
+    consumer_group: str | None = None,
     topic: str | None = None,
     outcome: str | None = None,
     error: str | None = None,
@@ -578,6 +585,7 @@ def _request_query(
     return {
         "action": action,
         "queue": queue,
+        "consumerGroup": consumer_group,
         "topic": topic,
         "outcome": outcome,
         "error": error,

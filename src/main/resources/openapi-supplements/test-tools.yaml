@@ -30,14 +30,16 @@ operations:
     parameters:
       queue:
         in: query
-        description: Name of the queue. If several have it, add `@` and the region or compartment
+        description: >-
+          The queue's name, URL, ARN or OCID. If several queues have the name, add `@` and the region or compartment. Unless a
+          queue has that name, `billing` is the OCI consumer group of that name, and `billing-dlq` its dead-letter queue
         schema: {type: string}
         example: peeked
-      consumerGroup: {in: query, description: Name of a consumer group of that queue, schema: {type: string}}
+      consumerGroup: {in: query, description: "An OCI consumer group's display name or OCID, or `primary`", schema: {type: string}}
       topic: {in: query, description: Name of the topic, schema: {type: string}}
       subscription:
         in: query
-        description: A subscription of that topic, by its name or its endpoint; in SNS also by its ARN or the name of its queue
+        description: A subscription of that topic, by its name, endpoint or ARN, or by the name of its queue or function
         schema: {type: string}
       endpoint: {in: query, description: A phone number or the endpoint of a subscription, schema: {type: string}}
       type:
@@ -70,7 +72,8 @@ operations:
         description: Name of the action. Also selects its batch form
         schema: {type: string}
         example: SendMessage
-      queue: {in: query, description: Name of the queue, schema: {type: string}}
+      queue: {in: query, description: "The queue, named as for events", schema: {type: string}}
+      consumerGroup: {in: query, description: "The OCI consumer group, named as for events", schema: {type: string}}
       topic: {in: query, description: Name of the topic, schema: {type: string}}
       outcome:
         in: query

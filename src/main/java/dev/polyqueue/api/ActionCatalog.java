@@ -19,6 +19,11 @@ public interface ActionCatalog {
     /** The names of the actions that receive messages. */
     Set<String> receiveActions();
 
+    /** The names of the actions that address one consumer group; empty if the API has no consumer groups. */
+    default Set<String> consumerGroupActions() {
+        return Set.of();
+    }
+
     /** Maps each single-message action to its batch form. */
     Map<String, String> batchActions();
 

@@ -32,7 +32,12 @@ class OtherLanguagesIT {
             "python3 -c 'import sys, pytest; assert sys.version_info >= (3, 10) and pytest.version_tuple >= (8,)'";
     static final String HAS_NODE = "node --eval 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'";
 
-    private static final String QUEUES = "sqs: {queues: [{name: alike}]}";
+    private static final String QUEUES = """
+            sqs: {queues: [{name: alike}]}
+            oci:
+              queues:
+                - {displayName: jobs, compartmentId: shop, capabilities: [{type: CONSUMER_GROUPS}], consumerGroups: [{displayName: audit}]}
+            """;
 
     /** The same mistakes in each language. */
     private static final List<Consumer<Polyqueue>> IN_JAVA = List.of(
@@ -53,6 +58,9 @@ class OtherLanguagesIT {
             p -> p.inject(error("DeleteMessage").queue("alike")).awaitHits(1, Duration.ZERO),
             p -> p.inject(error("Publish").topic("news")).awaitHits(1, Duration.ZERO),
             p -> p.expect(request("Publish").topic("news"), Duration.ZERO),
+            p -> p.awaitIdle("jobs", "adit", Duration.ZERO),
+            p -> p.expect(request("GetMessages").queue("jobs").consumerGroup("audit"), Duration.ZERO),
+            p -> p.inject(error("GetMessages").queue("jobs").consumerGroup("audit")).awaitHits(1, Duration.ZERO),
             p -> p.inject(error("DeleteMesage")),
             p -> p.queueUrl("alkie"));
 
@@ -73,6 +81,9 @@ class OtherLanguagesIT {
                     lambda: p.inject("DeleteMessage", queue="alike", error=True).await_hit(wait=0),
                     lambda: p.inject("Publish", topic="news", error=True).await_hit(wait=0),
                     lambda: p.expect_request("Publish", topic="news", wait=0),
+                    lambda: p.await_idle("jobs", consumer_group="adit", wait=0),
+                    lambda: p.expect_request("GetMessages", queue="jobs", consumer_group="audit", wait=0),
+                    lambda: p.inject("GetMessages", queue="jobs", consumer_group="audit", error=True).await_hit(wait=0),
                     lambda: p.inject("DeleteMesage", error=True),
                     lambda: p.queue_url("alkie"),
                 ):
@@ -101,6 +112,9 @@ class OtherLanguagesIT {
                 async () => (await p.inject('DeleteMessage', { queue: 'alike', error: true })).awaitHit({ wait }),
                 async () => (await p.inject('Publish', { topic: 'news', error: true })).awaitHit({ wait }),
                 () => p.expectRequest('Publish', { topic: 'news', wait }),
+                () => p.awaitIdle('jobs', { consumerGroup: 'adit', wait }),
+                () => p.expectRequest('GetMessages', { queue: 'jobs', consumerGroup: 'audit', wait }),
+                async () => (await p.inject('GetMessages', { queue: 'jobs', consumerGroup: 'audit', error: true })).awaitHit({ wait }),
                 () => p.inject('DeleteMesage', { error: true }),
                 async () => p.queueUrl('alkie'),
               ]) {

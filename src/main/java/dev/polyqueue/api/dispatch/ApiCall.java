@@ -108,6 +108,11 @@ public abstract class ApiCall {
         return request.isLongerThan(MAX_PARSED_BYTES) ? notes.queueName() : queueName();
     }
 
+    /** The name of the consumer group that this call addresses, or null. Known after {@link #queueName} or the action. */
+    public @Nullable String consumerGroupName() {
+        return null;
+    }
+
     /** The name of the topic of this call, or null. */
     public @Nullable String topicName() {
         return null;

@@ -29,6 +29,9 @@ public interface OciCaller extends Caller {
     /** Collects the per-message outcomes of a batch or a receive. */
     CallEntries entries();
 
+    /** Records the consumer group that the request addresses, which saves the test tools a second lookup. */
+    void recordConsumerGroup(String displayName);
+
     /** @throws OciException if the caller may not use queues with this display name */
     default void checkMayUseQueue(String displayName) {
         if (!rights().allowsQueue(displayName)) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci;
 
+import java.util.Set;
 import org.springframework.http.ResponseEntity;
 
 /** The names that OCI Queue uses in paths and headers (contract sections 1.1 and 1.6). */
@@ -15,6 +16,19 @@ public final class OciHttp {
     public static final String IF_MATCH = "if-match";
     public static final String ETAG = "etag";
     public static final String RETRY_AFTER = "retry-after";
+
+    /** The operations whose path or query names a consumer group, or implies the primary one. */
+    public static final Set<String> CONSUMER_GROUP_ACTIONS = Set.of(
+            "GetMessages",
+            "UpdateMessage",
+            "UpdateMessages",
+            "DeleteMessage",
+            "DeleteMessages",
+            "GetStats",
+            "ListChannels",
+            "GetConsumerGroup",
+            "UpdateConsumerGroup",
+            "DeleteConsumerGroup");
 
     private OciHttp() {}
 

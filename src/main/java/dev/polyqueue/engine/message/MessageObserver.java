@@ -13,6 +13,9 @@ public interface MessageObserver {
     /** Messages were accepted, or discarded as duplicates. */
     default void sent(Queue queue, List<RoutedMessage> messages, List<SentMessage> results) {}
 
+    /** A client or a trigger has asked for messages, whether or not it gets any. */
+    default void polled(Receive request) {}
+
     /** Messages were delivered to a receiver, which gets them after this call. */
     default void received(Receive request, List<Delivery> deliveries) {}
 

@@ -158,6 +158,7 @@ public class MessageService {
      * it has an attempt ID.
      */
     public CompletableFuture<List<Delivery>> receive(Receive receive) {
+        observer.polled(receive);
         String attemptId = receive.queue().isFifo() ? receive.attemptId() : null;
         if (attemptId == null) {
             return receivers.add(receive);

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param action the API's name for the action, such as {@code DeleteMessageBatch}
  * @param queue the queue's name; null if the request is not for a queue
+ * @param consumerGroup the OCI consumer group's display name; null if the request is not for a consumer group
  * @param topic the topic's name; null if the request is not for a topic
  * @param status the HTTP status; 0 if the connection was dropped
  * @param outcome {@code succeeded}, {@code failed} (even if only some batch entries failed) or {@code dropped}
@@ -21,6 +22,7 @@ public record ApiRequest(
         Instant time,
         String action,
         @Nullable String queue,
+        @Nullable String consumerGroup,
         @Nullable String topic,
         int status,
         String outcome,
@@ -35,6 +37,7 @@ public record ApiRequest(
                 Instant.parse(json.getString("time")),
                 json.getString("action"),
                 json.getString("queue"),
+                json.getString("consumerGroup"),
                 json.getString("topic"),
                 json.getInt("status"),
                 json.getString("outcome"),

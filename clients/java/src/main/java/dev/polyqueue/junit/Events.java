@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Selects events for {@link Polyqueue#expect(Events)}, {@link Polyqueue#expectNone(Events)} and
  * {@link Polyqueue#events(Events)}, such as {@code sent("invoices").field("orderId", "42").exactly(1)}. Immutable.
  *
- * <p>A queue is identified by its name or OCID. The dead-letter queue of an OCI queue {@code orders} is
- * {@code orders-dlq}. Unless {@link #raw} is set, body criteria also look inside Base64 and envelopes such as those of
+ * <p>A queue is identified by its name, URL, ARN or OCID. The dead-letter queue of an OCI queue {@code orders} is
+ * {@code orders-dlq}, and that of its consumer group {@code billing} is {@code billing-dlq}.
+ *
+ * <p>Unless {@link #raw} is set, body criteria also look inside Base64 and envelopes such as those of
  * SNS and CloudEvents. They never look inside a JSON string, so JSON that was serialized twice does not match.
  */
 public final class Events {
@@ -143,7 +145,7 @@ public final class Events {
         return with("type", type);
     }
 
-    /** The event concerns the OCI consumer group with this display name. */
+    /** The event concerns the OCI consumer group with this display name or OCID. */
     public Events consumerGroup(String name) {
         return with("consumerGroup", name);
     }
@@ -197,12 +199,12 @@ public final class Events {
         return with("raw", true);
     }
 
-    /** The message has an attribute with this text, of any type. */
+    /** The message has an attribute with this text, of any type but Number. */
     public Events attribute(String name, String value) {
         return with("attribute." + name, JsonWriter.string(Objects.requireNonNull(value, name)));
     }
 
-    /** The message has an attribute of the type Number with this value. */
+    /** The message has an attribute with this value, of the type Number unless it is in OCI, which has no types. */
     public Events attribute(String name, Number value) {
         return with("attribute." + name, value);
     }

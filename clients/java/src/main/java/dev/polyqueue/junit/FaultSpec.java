@@ -61,6 +61,11 @@ public final class FaultSpec {
         return with("queue", name);
     }
 
+    /** Hits only requests for the OCI consumer group with this display name or OCID. */
+    public FaultSpec consumerGroup(String name) {
+        return with("consumerGroup", name);
+    }
+
     /** Hits only requests for this topic, such as {@code Publish}. */
     public FaultSpec topic(String name) {
         return with("topic", name);

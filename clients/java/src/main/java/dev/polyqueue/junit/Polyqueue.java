@@ -268,14 +268,31 @@ public final class Polyqueue {
                 .toList();
     }
 
-    /** Waits until the queue has no visible, delayed or in-flight messages. */
+    /**
+     * Waits until the queue has no visible, delayed or in-flight messages. Once one of an OCI queue's consumer groups has
+     * been polled, it ignores those that never have been.
+     */
     public void awaitIdle(String queue) {
-        tools.get("queues/" + encode(queue) + "/idle", Map.of("wait", TestSettings.timeout()));
+        awaitIdle(queue, Map.of("wait", TestSettings.timeout()));
     }
 
     /** Like {@link #awaitIdle(String)}, with a custom timeout. */
     public void awaitIdle(String queue, Duration timeout) {
-        tools.get("queues/" + encode(queue) + "/idle", Map.of("wait", timeout));
+        awaitIdle(queue, Map.of("wait", timeout));
+    }
+
+    /** Like {@link #awaitIdle(String)}, for the OCI consumer group with this display name or OCID. */
+    public void awaitIdle(String queue, String consumerGroup) {
+        awaitIdle(queue, Map.of("consumerGroup", consumerGroup, "wait", TestSettings.timeout()));
+    }
+
+    /** Like {@link #awaitIdle(String, String)}, with a custom timeout. */
+    public void awaitIdle(String queue, String consumerGroup, Duration timeout) {
+        awaitIdle(queue, Map.of("consumerGroup", consumerGroup, "wait", timeout));
+    }
+
+    private void awaitIdle(String queue, Map<String, Object> parameters) {
+        tools.get("queues/" + encode(queue) + "/idle", parameters);
     }
 
     /**
@@ -326,7 +343,7 @@ public final class Polyqueue {
         return advanceUntilDeadLettered(Map.of("queue", queue, "processingTime", processingTime.toString()));
     }
 
-    /** Like {@link #advanceUntilDeadLettered(String)}, for the OCI consumer group with this display name. */
+    /** Like {@link #advanceUntilDeadLettered(String)}, for the OCI consumer group with this display name or OCID. */
     public DeadLetter advanceUntilDeadLettered(String queue, String consumerGroup) {
         return advanceUntilDeadLettered(Map.of("queue", queue, "consumerGroup", consumerGroup));
     }

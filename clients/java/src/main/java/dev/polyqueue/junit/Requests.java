@@ -31,6 +31,11 @@ public final class Requests {
         return with("queue", name);
     }
 
+    /** The request concerns the OCI consumer group with this display name or OCID. */
+    public Requests consumerGroup(String name) {
+        return with("consumerGroup", name);
+    }
+
     /** The request concerns this topic. */
     public Requests topic(String name) {
         return with("topic", name);

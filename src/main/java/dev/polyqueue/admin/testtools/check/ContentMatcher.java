@@ -1,5 +1,10 @@
 package dev.polyqueue.admin.testtools.check;
 
+import tools.jackson.databind.node.StringNode;
+import tools.jackson.databind.node.DecimalNode;
+import java.util.stream.Stream;
+import dev.polyqueue.api.oci.filter.FilterLanguage;
+import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.MessageBodies.Content;
 import dev.polyqueue.admin.MessageBodies.Wrapper;
@@ -25,6 +30,9 @@ record ContentMatcher(boolean isRaw) {
 
     static final String FIELD = "body.";
     static final String ATTRIBUTE = "attribute.";
+
+    private static final String SNS_ARRAY = "String.Array";
+    private static final String MNS_BOOLEAN = "BOOLEAN";
 
     Optional<Difference> body(byte[] body, String expected) {
         JsonNode json = MessageBodies.literal(expected);
@@ -80,24 +88,66 @@ record ContentMatcher(boolean isRaw) {
         return Optional.of(new Difference(text, similar.isPresent() && (!isRaw || accepts(closest))));
     }
 
-    /**
-     * A number matches only an attribute of a number type, as in a filter policy. Any other value is compared with the
-     * attribute's text, which is how the SDKs present attributes of all types.
-     */
+    /** Compares an attribute as the filters of its API do: it matches the values that a filter would see in it. */
     Optional<Difference> attribute(Attributes attributes, byte[] body, String name, JsonNode expected) {
         Attribute attribute = attributes.find(name);
         if (attribute == null) {
             return Optional.of(missingAttribute(attributes, body, name, expected));
         }
         String value = attribute.textOrBase64();
-        boolean hasWrongType = expected.isNumber() && !Strings.CI.startsWith(attribute.type(), "Number");
-        boolean hasValue = hasValue(value, expected);
-        String text = ATTRIBUTE + name + "=" + FailureTexts.excerpt(value)
-                + (hasWrongType ? " (of the type " + FailureTexts.excerpt(attribute.type()) + ", not Number)" : "");
-        return hasValue && !hasWrongType ? Optional.empty() : Optional.of(new Difference(text, hasValue));
+        if (valuesOf(attribute).anyMatch(each -> isEqual(each, expected))) {
+            return Optional.empty();
+        }
+        String text = ATTRIBUTE + name + "=" + FailureTexts.excerpt(value) + whyOtherType(attribute, expected);
+        return Optional.of(new Difference(text, hasValue(value, expected)));
     }
 
+    /** OCI's attributes have no type: each is a string, and also a number if it is written like one. */
+    private static Stream<JsonNode> valuesOf(Attribute attribute) {
+        String value = attribute.textOrBase64();
+        Optional<JsonNode> number = Limits.number(value).map(DecimalNode::valueOf);
+        if (isOfNumberType(attribute) && number.isPresent()) {
+            return number.stream();
+        }
+        JsonNode json = MessageBodies.literal(
+                attribute.type().equals(MNS_BOOLEAN) ? value.toLowerCase(Locale.ROOT) : value);
+        Stream.Builder<JsonNode> values = Stream.<JsonNode>builder().add(StringNode.valueOf(value));
+        if (attribute.type().isEmpty() && FilterLanguage.isNumber(value)) {
+            number.ifPresent(values);
+        }
+        if (attribute.type().equals(SNS_ARRAY) && json.isArray()) {
+            json.forEach(values);
+        }
+        if (!json.isNumber() && !json.isString()) { // no filter has these, so the text of any type will do
+            values.add(json);
+        }
+        return values.build();
+    }
+
+    private static boolean isOfNumberType(Attribute attribute) {
+        return Strings.CI.startsWith(attribute.type(), "Number");
+    }
+
+    private static String whyOtherType(Attribute attribute, JsonNode expected) {
+        String type = attribute.type();
+        if (type.isEmpty()) {
+            return expected.isNumber() && !FilterLanguage.isNumber(attribute.text())
+                    ? " (which a filter does not read as a number)"
+                    : "";
+        }
+        boolean differs = isOfNumberType(attribute) ? expected.isString() : expected.isNumber() && !type.equals(SNS_ARRAY);
+        return differs
+                ? " (of the type " + FailureTexts.excerpt(type) + ", not " + (expected.isNumber() ? "Number" : "String") + ")"
+                : "";
+    }
+
+    /** Whether the attribute's text has the expected value, whatever its type. */
     private static boolean hasValue(String attribute, JsonNode expected) {
+        if (expected.isNumber()) {
+            return Limits.number(attribute.strip())
+                    .filter(number -> number.compareTo(expected.decimalValue()) == 0)
+                    .isPresent();
+        }
         return expected.isString()
                 ? attribute.equals(expected.stringValue())
                 : isEqual(MessageBodies.literal(attribute), expected);

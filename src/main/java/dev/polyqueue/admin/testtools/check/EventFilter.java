@@ -55,12 +55,13 @@ final class EventFilter {
     /**
      * Reads the criteria from a request's parameters.
      *
+     * @param sources the queues or topics that the parameters name
      * @param others the names of parameters that are not criteria
      * @throws InvalidRequestException if a parameter is unknown, or no event could meet the criteria
      */
-    EventFilter(Map<String, String> parameters, Set<String> others, SourceNames names) {
+    EventFilter(Map<String, String> parameters, SourceFilter sources, Set<String> others, SourceNames names) {
         this.names = names;
-        this.sources = SourceFilter.of(parameters);
+        this.sources = sources;
         this.content = new ContentMatcher(isRaw(parameters));
         parameters.forEach((name, value) -> {
             if (name.equals("type")) {

@@ -116,10 +116,14 @@ class EventsController {
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
-        EventFilter filter = new EventFilter(parameters, ExpectedCount.PARAMETERS, names);
+        EventFilter filter = filter(accounts, parameters, ExpectedCount.PARAMETERS);
         return checks.check(
                         accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle, allowPending))
                 .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
+    }
+
+    private EventFilter filter(TestAccounts accounts, Map<String, String> parameters, Set<String> others) {
+        return new EventFilter(parameters, finder.resolve(accounts.names(), SourceFilter.of(parameters)), others, names);
     }
 
     /** Streams the selected events as they happen, starting with past ones. */
@@ -133,7 +137,7 @@ class EventsController {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        EventFilter filter = new EventFilter(parameters, Set.of("account", "after"), names);
+        EventFilter filter = filter(accounts, parameters, Set.of("account", "after"));
         if (lastId == null && !filter.sources().selectsAll()) { // a stream may resume after its queue was deleted
             finder.requireNow(accounts.names(), filter.sources(), 409);
         }

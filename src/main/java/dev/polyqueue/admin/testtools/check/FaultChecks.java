@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.check;
 
+import dev.polyqueue.admin.testtools.fault.FaultRequest;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
@@ -58,6 +59,14 @@ class FaultChecks {
         this.finder = finder;
         this.mapped = mapped;
         this.executor = testToolsExecutor;
+    }
+
+    /** @throws InvalidRequestException if the fault names both a queue and a topic */
+    static SourceFilter target(FaultRequest fault) {
+        if ((fault.queue() != null || fault.consumerGroup() != null) && fault.topic() != null) {
+            throw new InvalidRequestException("A request is either for a queue or for a topic");
+        }
+        return new SourceFilter(fault.queue(), fault.consumerGroup(), fault.topic(), null, null);
     }
 
     static InvalidRequestException unknown(Set<String> accounts, String id) {
@@ -137,9 +146,7 @@ class FaultChecks {
 
     /** Explains why a fault has not hit more requests. */
     private CompletableFuture<String> reason(Set<String> accounts, Fault fault) {
-        String queue = fault.request().queue();
-        String topic = fault.request().topic();
-        return finder.require(accounts, new SourceFilter(queue, null, topic, null, null), 409)
+        return finder.require(accounts, target(fault.request()), 409)
                 .handleAsync(
                         (found, failure) -> {
                             List<RequestView> requests =
@@ -147,7 +154,7 @@ class FaultChecks {
                             return failure != null
                                             && EngineException.causeOf(failure) instanceof CheckFailedException unknown
                                             && requests.stream()
-                                                    .noneMatch(each -> fault.matchesTarget(each.queue(), each.topic()))
+                                                    .noneMatch(each -> fault.matchesTarget(each.queue(), each.consumerGroup(), each.topic()))
                                     ? String.valueOf(unknown.getMessage())
                                     : reason(accounts, fault, requests) + mappingHint(accounts, fault);
                         },
@@ -156,7 +163,7 @@ class FaultChecks {
 
     private String mappingHint(Set<String> accounts, Fault fault) {
         boolean isMapped = mapped.in(accounts).stream()
-                .anyMatch(active -> fault.matchesTarget(active.mapping().queue().name(), null));
+                .anyMatch(active -> fault.matchesTarget(active.mapping().queue().name(), null, null));
         return isMapped && !fault.isOver()
                 ? " A trigger makes no requests. Only duplicate and reorder hit it, in a queue that is not FIFO, and"
                         + " reorder needs two messages."
@@ -188,7 +195,8 @@ class FaultChecks {
     }
 
     private static boolean matches(Fault fault, RequestView request) {
-        return fault.matches(request.calledApi(), request.action(), request.queue(), request.topic());
+        return fault.matchesAction(request.calledApi(), request.action())
+                && fault.matchesTarget(request.queue(), request.consumerGroup(), request.topic());
     }
 
     private static Optional<RequestView> latest(List<RequestView> requests, Predicate<RequestView> condition) {

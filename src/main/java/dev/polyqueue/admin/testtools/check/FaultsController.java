@@ -45,8 +45,10 @@ class FaultsController {
     private final ApiNames apis;
     private final History history;
     private final FaultChecks checks;
+    private final SourceFinder finder;
 
-    FaultsController(Faults faults, ApiNames apis, History history, FaultChecks checks) {
+    FaultsController(Faults faults, ApiNames apis, History history, FaultChecks checks, SourceFinder finder) {
+        this.finder = finder;
         this.checks = checks;
         this.history = history;
         this.faults = faults;
@@ -84,7 +86,8 @@ class FaultsController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     FaultView addFault(TestAccounts accounts, @RequestBody @Valid FaultRequest request) {
-        Fault fault = request.toFault(accounts.names(), apis, history.lastNumber());
+        SourceFilter target = finder.withPlainNames(accounts.names(), FaultChecks.target(request));
+        Fault fault = request.withTarget(target.queue(), target.consumerGroup(), target.topic()).toFault(accounts.names(), apis, history.lastNumber());
         faults.add(fault);
         return FaultView.of(fault);
     }

@@ -1,5 +1,9 @@
 package dev.polyqueue.admin.testtools.check;
 
+import java.util.stream.Collectors;
+import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.admin.testtools.history.PollHistory;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
@@ -47,6 +51,9 @@ class IdleController {
     private final WrongAccountDetector wrongAccount;
     private final MessageTexts texts;
     private final Reports reports;
+    private final PollHistory polls;
+    private final SourceNames names;
+    private final AccountWarnings warnings;
 
     IdleController(
             MessageService messages,
@@ -55,7 +62,7 @@ class IdleController {
             Waits waits,
             WrongAccountDetector wrongAccount,
             MessageTexts texts,
-            Reports reports) {
+            Reports reports, PollHistory polls, SourceNames names, AccountWarnings warnings) {
         this.messages = messages;
         this.history = history;
         this.finder = finder;
@@ -63,10 +70,15 @@ class IdleController {
         this.wrongAccount = wrongAccount;
         this.texts = texts;
         this.reports = reports;
+        this.polls = polls;
+        this.names = names;
+        this.warnings = warnings;
     }
 
     /** The number of messages left in the selected consumer groups, not counting dead letters. */
     record Left(long visible, long inFlight, long delayed) {
+
+        static final Left NONE = new Left(0, 0, 0);
 
         Left plus(MessageCounts more) {
             return new Left(visible + more.visible(), inFlight + more.inFlight(), delayed + more.delayed());
@@ -95,10 +107,11 @@ class IdleController {
 
     /**
      * Waits until the consumers of a queue are done. Responds when no message of the queue is visible, delayed or in
-     * flight. Dead letters do not count.
+     * flight. Dead letters do not count. Once one of the queue's consumer groups has been polled, groups that never have
+     * been do not count either. If such a group has messages and is not the primary one, the account gets a warning.
      *
      * @param name name of the queue, as for events
-     * @param consumerGroup the only consumer group that counts
+     * @param consumerGroup the only consumer group that counts, whether or not it has been polled
      * @param region region of the queue, if there are several with that name
      * @param wait the longest time to wait, such as {@code 5s} or {@code 200ms}, up to 10 minutes
      */
@@ -133,35 +146,71 @@ class IdleController {
         Duration maxWait = Durations.wait(wait);
         String server = Reports.serverUrl(request);
         String path = request.getServletPath();
-        AtomicReference<Left> left = new AtomicReference<>();
+        AtomicReference<Count> latest = new AtomicReference<>();
         return finder.require(owners, filter, 409)
                 .thenCompose(sources -> waits.untilQueried(
-                                owners,
-                                maxWait,
-                                () -> count(sources).thenApply(counted -> {
-                                    left.set(counted);
-                                    return counted.isNone();
-                                }))
-                        .thenApply(isIdle -> {
-                            Left counted = Objects.requireNonNull(left.get());
-                            if (isIdle) {
-                                wrongAccount.refuse(owners, name + " is idle");
-                                return ResponseEntity.ok(counted);
-                            }
-                            String text = "Expected no message to be left" + filter + FailureTexts.within(maxWait)
-                                    + explanation(owners, sources, counted);
-                            return new NotIdle(reports.complete(text, owners, server), counted).toResponse(path);
-                        }));
+                        owners,
+                        maxWait,
+                        () -> count(sources).thenApply(count -> {
+                            latest.set(count);
+                            return count.left.isNone();
+                        })))
+                .thenCompose(isIdle -> {
+                    Count count = Objects.requireNonNull(latest.get());
+                    if (isIdle) {
+                        wrongAccount.refuse(owners, name + " is idle");
+                        return warnOfMessages(count.ignored).thenApply(warned -> ResponseEntity.ok(count.left));
+                    }
+                    String text = "Expected no message to be left" + filter + FailureTexts.within(maxWait)
+                            + explanation(owners, count.counted, count.left);
+                    return CompletableFuture.<ResponseEntity<?>>completedFuture(
+                            new NotIdle(reports.complete(text, owners, server), count.left).toResponse(path));
+                });
     }
 
-    private CompletableFuture<Left> count(List<EventSource> sources) {
-        CompletableFuture<Left> left = finder.moveDueDeadLetters(sources).thenApply(moved -> new Left(0, 0, 0));
-        for (EventSource source : sources) {
-            InQueue in = (InQueue) source;
-            left = left.thenCompose(before ->
-                    messages.counts(in.queue(), in.consumerGroups().get(0)).thenApply(before::plus));
+    /** @param left the messages in the {@code counted} consumer groups */
+    private record Count(List<EventSource> counted, List<InQueue> ignored, Left left) {}
+
+    /** Once one of a queue's selected consumer groups has been polled, ignores those that never have been. */
+    private CompletableFuture<Count> count(List<EventSource> sources) {
+        List<InQueue> groups = sources.stream().map(InQueue.class::cast).toList();
+        Set<Long> polledQueues = groups.stream()
+                .filter(polls::hasBeenPolled)
+                .map(group -> group.queue().id())
+                .collect(Collectors.toSet());
+        List<InQueue> ignored = groups.stream()
+                .filter(group -> polledQueues.contains(group.queue().id()) && !polls.hasBeenPolled(group))
+                .toList();
+        List<EventSource> counted =
+                sources.stream().filter(source -> !ignored.contains(source)).toList();
+        CompletableFuture<Left> left = finder.moveDueDeadLetters(sources).thenApply(moved -> Left.NONE);
+        for (EventSource source : counted) {
+            left = left.thenCompose(before -> counts((InQueue) source).thenApply(before::plus));
         }
-        return left;
+        return left.thenApply(sum -> new Count(counted, ignored, sum));
+    }
+
+    private CompletableFuture<MessageCounts> counts(InQueue group) {
+        return messages.counts(group.queue(), group.consumerGroups().get(0));
+    }
+
+    /** Leaves out the primary consumer group, which is enabled by default and which most applications never read. */
+    private CompletableFuture<?> warnOfMessages(List<InQueue> ignored) {
+        CompletableFuture<?> warned = CompletableFuture.completedFuture(null);
+        for (InQueue group : ignored) {
+            if (!group.consumerGroups().get(0).primary()) {
+                warned = warned.thenCompose(before -> counts(group).thenAccept(counts -> {
+                    if (!Left.NONE.plus(counts).isNone()) {
+                        warnings.add(
+                                group.account(),
+                                "awaitIdle ignored the messages in " + names.label(group)
+                                        + ", because nobody has polled that group. Is its consumer running? If it"
+                                        + " has none, name the consumer group to wait for.");
+                    }
+                }));
+            }
+        }
+        return warned;
     }
 
     private String explanation(Set<String> accounts, List<EventSource> sources, Left left) {

@@ -123,8 +123,7 @@ class RequestChecks {
      * queue exists, because a test may check exactly that.
      */
     private CompletableFuture<?> checkSource(Set<String> accounts, RequestFilter filter, ExpectedCount expected) {
-        String name = filter.source().name();
-        if (name == null) {
+        if (filter.source().selectsAll()) {
             return CompletableFuture.completedFuture(null);
         }
         List<RequestView> naming = journal.after(0, accounts).stream()
@@ -148,9 +147,13 @@ class RequestChecks {
 
     private void checkSelectable(
             Set<String> accounts, RequestFilter filter, ExpectedCount expected, List<EventSource> sources) {
-        String plainName = names.name(sources.get(0));
-        if (!plainName.equals(filter.source().name())) {
-            throw new InvalidRequestException("Requests are selected by the plain name, which is " + plainName);
+        EventSource first = sources.get(0);
+        String name = filter.source().name();
+        String group = filter.source().consumerGroup();
+        // A name could not be translated if its queue or consumer group was created during the check.
+        if (name != null && !name.equals(names.name(first))
+                || group != null && !names.consumerGroups(first).contains(group)) {
+            throw new InvalidRequestException("Select these requests by the plain name, which is " + names.label(first));
         }
         if (expected.isNone() && sources.stream().map(EventSource::api).noneMatch(filter::hasActionOf)) {
             String text = "There can be no " + filter.noun() + filter.criteria() + ", because "

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.check;
 
+import java.util.function.UnaryOperator;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.KnownNames;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
@@ -22,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 /** Selects journal entries by the parameters of a check. */
 final class RequestFilter {
 
-    static final Set<String> PARAMETERS = Set.of("action", "queue", "topic", "outcome", "fault", "error");
+    static final Set<String> PARAMETERS = Set.of("action", "queue", "consumerGroup", "topic", "outcome", "fault", "error");
 
     private static final Pattern FAULT = Pattern.compile("true|false|[0-9]{1,19}");
 
     private final ApiNames apis;
     private final @Nullable String action;
-    private final @Nullable String queue;
-    private final @Nullable String topic;
+    private final SourceFilter given;
+    private final SourceFilter plain;
     private final @Nullable Outcome outcome;
     private final @Nullable String fault;
     private final @Nullable String error;
@@ -39,9 +40,10 @@ final class RequestFilter {
 
     /**
      * @param others the parameters that the caller reads itself
+     * @param toPlainNames translates the given names into those that the journal has
      * @throws InvalidRequestException if a parameter is unknown, or has a value that no request can have
      */
-    RequestFilter(Map<String, String> parameters, Set<String> others, ApiNames apis) {
+    RequestFilter(Map<String, String> parameters, Set<String> others, ApiNames apis, UnaryOperator<SourceFilter> toPlainNames) {
         for (String name : parameters.keySet()) {
             if (!PARAMETERS.contains(name) && !others.contains(name)) {
                 throw new InvalidRequestException("There is no parameter " + name + ". Requests are selected by "
@@ -50,12 +52,13 @@ final class RequestFilter {
         }
         this.apis = apis;
         this.action = parameters.get("action");
-        this.queue = parameters.get("queue");
-        this.topic = parameters.get("topic");
+        String queue = parameters.get("queue");
+        String consumerGroup = parameters.get("consumerGroup");
+        String topic = parameters.get("topic");
         this.outcome = outcome(parameters.get("outcome"));
         this.fault = parameters.get("fault");
         this.error = parameters.get("error");
-        if (queue != null && topic != null) {
+        if ((queue != null || consumerGroup != null) && topic != null) {
             throw new InvalidRequestException("A request is either for a queue or for a topic");
         }
         if (fault != null && !FAULT.matcher(fault).matches()) {
@@ -69,6 +72,11 @@ final class RequestFilter {
                 ? apis.catalogs()
                 : KnownNames.apisWith(action, "There is no action " + action, ActionCatalog::actions, apis.catalogs());
         this.errorCodes = error == null ? Set.of() : errorCodes(error, candidates);
+        this.given = new SourceFilter(queue, consumerGroup, topic, null, null);
+        this.plain = toPlainNames.apply(given);
+        if (action != null && plain.consumerGroup() != null) {
+            KnownNames.checkAddressesGroup(action, candidates);
+        }
     }
 
     private static @Nullable Outcome outcome(@Nullable String label) {
@@ -88,9 +96,9 @@ final class RequestFilter {
                 .collect(Collectors.toSet());
     }
 
-    /** The filter for the queue or topic. */
+    /** The filter for the queue, consumer group or topic, with plain names if they exist. */
     SourceFilter source() {
-        return new SourceFilter(queue, null, topic, null, null);
+        return plain;
     }
 
     /** The fault ID that it selects by; null if there is none. */
@@ -120,8 +128,15 @@ final class RequestFilter {
                 || apis.catalog(api).actions().contains(action);
     }
 
+    /** The given names count too, because a request that ended before its queue was found is listed by its OCID. */
     boolean selectsSource(RequestView request) {
-        return (queue == null || queue.equals(request.queue())) && (topic == null || topic.equals(request.topic()));
+        return hasNames(request, plain) || hasNames(request, given);
+    }
+
+    private static boolean hasNames(RequestView request, SourceFilter names) {
+        return (names.queue() == null || names.queue().equals(request.queue()))
+                && (names.consumerGroup() == null || names.consumerGroup().equals(request.consumerGroup()))
+                && (names.topic() == null || names.topic().equals(request.topic()));
     }
 
     /**
@@ -129,7 +144,7 @@ final class RequestFilter {
      * topic.
      */
     boolean isNearMiss(RequestView request) {
-        return action != null ? selectsAction(request) : source().name() != null && selectsSource(request);
+        return action != null ? selectsAction(request) : !plain.selectsAll() && selectsSource(request);
     }
 
     /** Names the selected requests, such as "DeleteMessage request". */
@@ -152,7 +167,7 @@ final class RequestFilter {
             String which = faultId() != null ? "fault " + fault : fault.equals("true") ? "a fault" : "no fault";
             clauses.add(" that " + which + " hit");
         }
-        return (queue != null ? " on " + queue : topic != null ? " on the topic " + topic : "")
+        return (given.topic() != null ? " on the topic " + given.topic() : given.after("on"))
                 + String.join(" and", clauses);
     }
 

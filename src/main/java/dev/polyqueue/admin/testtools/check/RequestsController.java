@@ -31,10 +31,12 @@ class RequestsController {
 
     private final RequestChecks checks;
     private final ApiNames apis;
+    private final SourceFinder finder;
 
-    RequestsController(RequestChecks checks, ApiNames apis) {
+    RequestsController(RequestChecks checks, ApiNames apis, SourceFinder finder) {
         this.checks = checks;
         this.apis = apis;
+        this.finder = finder;
     }
 
     /**
@@ -92,7 +94,7 @@ class RequestsController {
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
-        RequestFilter filter = new RequestFilter(parameters, ExpectedCount.PARAMETERS, apis);
+        RequestFilter filter = new RequestFilter(parameters, ExpectedCount.PARAMETERS, apis, given -> finder.withPlainNames(accounts.names(), given));
         return checks.check(
                         accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle, allowPending))
                 .thenApply(found -> new Requests(found.requests(), String.valueOf(found.cursor())));

@@ -12,13 +12,19 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Selects queues or topics. Every component that is not null must match; see {@link SourceNames}. */
+/**
+ * Selects queues or topics. Every component that is not null must match; see {@link SourceNames}.
+ *
+ * @param acceptsGroupName whether {@code queue} may also be a consumer group's name, such as {@code billing-dlq}. A queue
+ *     with that name takes precedence, so only {@link SourceFinder} can decide this
+ */
 record SourceFilter(
         @Nullable String queue,
         @Nullable String consumerGroup,
         @Nullable String topic,
         @Nullable String subscription,
-        @Nullable String region) {
+        @Nullable String region,
+        boolean acceptsGroupName) {
 
     static final Set<String> PARAMETERS =
             Set.of("queue", "consumerGroup", "topic", "subscription", "endpoint", "region");
@@ -29,6 +35,15 @@ record SourceFilter(
                     "An event is either of a queue and its consumer groups, or of a topic and its"
                             + " subscriptions. What a topic pushes to a queue is a sent event of that queue");
         }
+    }
+
+    SourceFilter(
+            @Nullable String queue,
+            @Nullable String consumerGroup,
+            @Nullable String topic,
+            @Nullable String subscription,
+            @Nullable String region) {
+        this(queue, consumerGroup, topic, subscription, region, false);
     }
 
     /** The parameter {@code endpoint} is a synonym of {@code subscription} that reads better for a phone number. */
@@ -73,14 +88,18 @@ record SourceFilter(
 
     /** Returns a copy without the consumer group and subscription. */
     SourceFilter whole() {
-        return new SourceFilter(queue, null, topic, null, region);
+        return new SourceFilter(queue, null, topic, null, region, acceptsGroupName);
+    }
+
+    SourceFilter acceptingGroupName() {
+        return new SourceFilter(queue, consumerGroup, topic, subscription, region, true);
     }
 
     boolean selects(EventSource source, SourceNames names) {
         String name = name();
         return !(source instanceof InQueue ? isAboutTopics() : isAboutQueues())
                 && (region == null || region.equals(source.region()))
-                && (name == null || !(source instanceof ToPhone) && names.isNamed(source, name))
+                && (name == null || !(source instanceof ToPhone) && names.isNamed(source, name) || acceptsGroupName && names.hasGroupName(source, name))
                 && (consumerGroup == null || names.hasConsumerGroup(source, consumerGroup))
                 && (subscription == null
                         || source.hasEndpoint(subscription)

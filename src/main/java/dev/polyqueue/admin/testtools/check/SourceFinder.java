@@ -68,9 +68,58 @@ final class SourceFinder {
     }
 
     private List<EventSource> findNow(Set<String> accounts, SourceFilter filter) {
-        List<EventSource> found = selected(existing(accounts, filter), filter);
+        List<EventSource> all = existing(accounts, filter);
+        List<EventSource> found = selected(all, resolve(all, filter));
+        checkOneGroup(found, filter);
         checkUnique(found, filter.name());
         return found;
+    }
+
+    /** Lets the filter's queue name stand for a consumer group, unless a queue has that name. Blocks on the database. */
+    SourceFilter resolve(Set<String> accounts, SourceFilter filter) {
+        return filter.queue() == null ? filter : resolve(existing(accounts, filter), filter);
+    }
+
+    private SourceFilter resolve(List<EventSource> all, SourceFilter filter) {
+        String name = filter.queue();
+        return name == null || all.stream().anyMatch(source -> names.isNamed(source, name))
+                ? filter
+                : filter.acceptingGroupName();
+    }
+
+    /**
+     * Translates a filter into the plain names by which requests and faults are matched, such as {@code orders-dlq} and
+     * {@code billing} for {@code billing-dlq}. Returns it unchanged if it selects nothing yet. Blocks on the database.
+     *
+     * @throws InvalidRequestException if the plain names would select other queues or topics too
+     */
+    SourceFilter withPlainNames(Set<String> accounts, SourceFilter filter) {
+        if (filter.selectsAll()) {
+            return filter;
+        }
+        List<EventSource> all = existing(accounts, filter);
+        SourceFilter resolved = resolve(all, filter);
+        List<EventSource> found = selected(all, resolved);
+        if (found.isEmpty()) {
+            return filter;
+        }
+        checkOneGroup(found, filter);
+        EventSource first = found.get(0);
+        String name = filter.name() == null ? null : names.name(first);
+        String group = filter.consumerGroup() != null || resolved.acceptsGroupName()
+                ? names.consumerGroups(first).stream().findFirst().orElse(filter.consumerGroup())
+                : null;
+        SourceFilter plain = filter.isAboutTopics()
+                ? new SourceFilter(null, null, name, null, null)
+                : SourceFilter.ofQueue(name, group, null);
+        if (!selected(all, plain).equals(found)) {
+            throw new InvalidRequestException(
+                    name == null
+                            ? "Several queues have consumer groups. Name the queue of " + filter.consumerGroup() + " too"
+                            : "Requests and faults go by the plain name " + name + ", so they cannot tell "
+                                    + filter.name() + " from the others with that name");
+        }
+        return plain;
     }
 
     /**
@@ -142,6 +191,20 @@ final class SourceFinder {
         return sources.stream().filter(source -> filter.selects(source, names)).toList();
     }
 
+    private void checkOneGroup(List<EventSource> found, SourceFilter filter) {
+        String name = filter.queue();
+        boolean namesGroups = name != null && found.stream().noneMatch(source -> names.isNamed(source, name));
+        if (namesGroups && found.size() > 1) {
+            throw new InvalidRequestException("There are " + found.size() + " consumer groups named " + name
+                    + ". Choose one: "
+                    + found.stream()
+                            .map(source -> "queue " + names.name(source) + " with consumer group "
+                                    + String.join("", names.consumerGroups(source)))
+                            .sorted()
+                            .collect(Collectors.joining(" or ")));
+        }
+    }
+
     private void checkUnique(List<EventSource> found, @Nullable String name) {
         Map<Object, EventSource> distinct = new LinkedHashMap<>();
         found.forEach(source -> distinct.putIfAbsent(
@@ -177,7 +240,7 @@ final class SourceFinder {
             return new CheckFailedException(status, "UnknownQueue", text, accounts);
         }
         List<EventSource> all = existing(accounts, filter);
-        List<EventSource> parents = selected(all, filter.whole());
+        List<EventSource> parents = selected(all, resolve(all, filter).whole());
         String name = filter.name();
         boolean isTopic = filter.isAboutTopics();
         if (name != null && parents.isEmpty()) {
@@ -187,7 +250,12 @@ final class SourceFinder {
             List<String> known = selected(all, new SourceFilter(null, null, null, null, filter.region())).stream()
                     .map(names::name)
                     .toList();
-            String text = missing(kind, name, where, known)
+            List<String> groups = all.stream()
+                    .flatMap(source -> names.groupNames(source).stream())
+                    .toList();
+            boolean meansGroup = FailureTexts.closest(name, known).isEmpty()
+                    && FailureTexts.closest(name, groups).isPresent();
+            String text = missing(kind, name, where, meansGroup ? groups : known)
                     + (isTopic ? "" : topicHint(accounts, name))
                     + elsewhere(accounts, filter.whole(), name);
             return new CheckFailedException(status, isTopic ? "UnknownTopic" : "UnknownQueue", text, accounts);

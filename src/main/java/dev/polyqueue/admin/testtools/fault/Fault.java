@@ -1,5 +1,8 @@
 package dev.polyqueue.admin.testtools.fault;
 
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import java.util.Optional;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.dispatch.ApiCall;
@@ -187,6 +190,7 @@ public final class Fault {
                 && canHit()
                 && matchesAction(call.api(), call.action())
                 && (request.queue() == null || namesQueue(call))
+                && (request.consumerGroup() == null || namesConsumerGroup(call))
                 && (request.topic() == null || request.topic().equals(call.topicName()))
                 && hit();
         if (hit) {
@@ -204,19 +208,19 @@ public final class Fault {
                 || Objects.equals(request.queue(), call.knownQueueName());
     }
 
-    /** Whether the fault matches a journal entry's action and its queue or topic. */
-    public boolean matches(Api api, String action, @Nullable String queue, @Nullable String topic) {
-        return matchesAction(api, action) && matchesTarget(queue, topic);
+    private boolean namesConsumerGroup(ApiCall call) {
+        return call.queueName() != null && Objects.equals(request.consumerGroup(), call.consumerGroupName());
     }
 
-    /** Like {@link #matches(Api, String, String, String)}, but ignores the action. */
-    public boolean matchesTarget(@Nullable String queue, @Nullable String topic) {
+    /** Whether the fault matches the names in a journal entry. */
+    public boolean matchesTarget(@Nullable String queue, @Nullable String consumerGroup, @Nullable String topic) {
         return (request.queue() == null || request.queue().equals(queue))
+                && (request.consumerGroup() == null || request.consumerGroup().equals(consumerGroup))
                 && (request.topic() == null || request.topic().equals(topic));
     }
 
     /** A fault without an action matches only real API actions, and not requests such as a CORS preflight. */
-    private boolean matchesAction(Api api, @Nullable String action) {
+    public boolean matchesAction(Api api, @Nullable String action) {
         ActionCatalog catalog = apis.get(api);
         if (catalog == null || action == null) {
             return false;
@@ -227,11 +231,19 @@ public final class Fault {
         return FaultRequest.actions(catalog, effect, request.entries() != null).contains(action);
     }
 
-    /** Whether the fault matches receives from the queue. */
-    public boolean matches(Queue queue) {
-        return accounts.contains(queue.account())
-                && apis.get(queue.key().provider().queueApi()) instanceof QueueAdminAdapter api
-                && (request.queue() == null || request.queue().equals(api.queueName(queue)));
+    /** Whether the fault matches receives from the consumer group, which may be a dead-letter group. */
+    boolean matches(Queue queue, ConsumerGroup group) {
+        if (!accounts.contains(queue.account())
+                || !(apis.get(queue.key().provider().queueApi()) instanceof QueueAdminAdapter api)) {
+            return false;
+        }
+        String name = api.queueName(queue);
+        ConsumerGroup owner = Optional.ofNullable(group.deadLettersOf())
+                .flatMap(queue::consumerGroup)
+                .orElse(group);
+        String groupName = api instanceof ConsumerGroupActions groups ? groups.groupName(queue, owner) : null;
+        return matchesTarget(name, groupName, null)
+                || group.isDeadLetterGroup() && matchesTarget(ConsumerGroup.deadLetterGroup(name), groupName, null);
     }
 
     /** Decides whether the fault hits a request that it matches, and counts the hit if it does. */
@@ -263,6 +275,7 @@ public final class Fault {
         };
         return "fault " + id + " (" + what + (request.action() == null ? "" : " on " + request.action())
                 + (request.queue() == null ? "" : ", queue " + request.queue())
+                + (request.consumerGroup() == null ? "" : ", consumer group " + request.consumerGroup())
                 + (request.topic() == null ? "" : ", topic " + request.topic()) + ")";
     }
 }

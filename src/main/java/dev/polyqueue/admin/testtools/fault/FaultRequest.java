@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * A fault as a test describes it in JSON. Every field is optional, but the fault must have an effect.
  *
  * @param action the action to hit, including its batch form
- * @param queue the name of the queue whose requests to hit
+ * @param queue the queue whose requests to hit, named as for events
+ * @param consumerGroup the OCI consumer group whose requests to hit
  * @param topic the name of the topic whose requests to hit, such as {@code Publish}. The pushes that follow are not
  *     affected
  * @param error the error code that requests fail with, or {@code true} for an error that the API's SDKs do not retry
@@ -50,6 +51,9 @@ public record FaultRequest(
 
         @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable
         String queue,
+
+        @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable
+        String consumerGroup,
 
         @Size(max = Redaction.MAX_NAME_LENGTH, message = Redaction.NAME_TOO_LONG) @Nullable
         String topic,
@@ -95,6 +99,11 @@ public record FaultRequest(
         error = Boolean.FALSE.equals(error) ? null : "true".equals(error) ? Boolean.TRUE : error;
         times = times == null && probability == null ? Integer.valueOf(1) : times;
         expiresIn = expiresIn == null ? DEFAULT_DURATION : expiresIn;
+    }
+
+    /** Returns a copy with other names for the queue, consumer group and topic. */
+    public FaultRequest withTarget(@Nullable String newQueue, @Nullable String newGroup, @Nullable String newTopic) {
+        return new FaultRequest(action, newQueue, newGroup, newTopic, error, entries, delay, drop, duplicate, reorder, times, probability, seed, expiresIn);
     }
 
     /** The error code; null if the fault has no error, or leaves the choice to each API. */
@@ -151,9 +160,6 @@ public record FaultRequest(
     }
 
     private void checkTarget(Effect effect) {
-        if (queue != null && topic != null) {
-            throw new InvalidRequestException("A request is either for a queue or for a topic");
-        }
         if (effect.isForMessages() && topic != null) {
             throw new InvalidRequestException(
                     "duplicate and reorder happen to receives. Name a subscribed queue, not its topic");
@@ -203,6 +209,9 @@ public record FaultRequest(
                             : "There is no action ";
             found = KnownNames.apisWith(
                     action, otherwise + action, api -> actions(api, effect, entries != null), found);
+            if (consumerGroup != null) {
+                KnownNames.checkAddressesGroup(action, found);
+            }
         }
         String code = errorCode();
         if (code != null) {

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.fault;
 
+import dev.polyqueue.engine.message.ClaimRequest;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.AccountState;
@@ -302,9 +303,9 @@ public final class Faults implements FaultInjector, MappingObserver, AccountStat
         return mayHit(fault -> fault.effect().isForMessages());
     }
 
-    /** Whether a fault with the given effect could hit a receive from the queue. Does not count as a hit. */
-    boolean mayHit(Effect effect, Queue queue) {
-        return mayHit(fault -> fault.effect() == effect && fault.matches(queue));
+    /** Whether a fault with the given effect could hit the claim. Does not count as a hit. */
+    boolean mayHit(Effect effect, ClaimRequest claim) {
+        return mayHit(fault -> fault.effect() == effect && fault.matches(claim.queue(), claim.consumerGroup()));
     }
 
     private boolean mayHit(Predicate<Fault> condition) {
@@ -312,11 +313,11 @@ public final class Faults implements FaultInjector, MappingObserver, AccountStat
         return !faults.isEmpty() && faults.stream().anyMatch(fault -> condition.test(fault) && fault.canHit());
     }
 
-    /** Returns the fault that hits a receive from the queue, and counts the hit; null if there is none. */
+    /** Returns the fault that hits the claim, and counts the hit; null if there is none. */
     @Nullable
-    Fault hit(Effect effect, Queue queue) {
+    Fault hit(Effect effect, ClaimRequest claim) {
         for (Fault fault : all) {
-            if (fault.effect() == effect && fault.matches(queue) && fault.hit()) {
+            if (fault.effect() == effect && fault.matches(claim.queue(), claim.consumerGroup()) && fault.hit()) {
                 return fault;
             }
         }

@@ -90,7 +90,7 @@ final class FaultyDeliveryStore implements DeliveryStore {
      */
     private List<List<Delivery>> repeat(List<List<Delivery>> deliveriesByReceiver, ClaimRequest request) {
         for (List<Delivery> deliveries : deliveriesByReceiver) {
-            Fault fault = deliveries.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request.queue());
+            Fault fault = deliveries.isEmpty() ? null : faults.hit(Effect.DUPLICATE, request);
             if (fault != null) {
                 duplicates.add(fault, request.queue().account(), deliveries);
                 faults.delivered(fault, deliveries);

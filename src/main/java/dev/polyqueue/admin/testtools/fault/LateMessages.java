@@ -131,7 +131,7 @@ final class LateMessages {
                 return deliver(next.delivery, claim, request);
             }
         }
-        return faults.mayHit(Effect.REORDER, request.queue()) ? reorder(claim, request) : claimNow(claim, request);
+        return faults.mayHit(Effect.REORDER, request) ? reorder(claim, request) : claimNow(claim, request);
     }
 
     private CompletableFuture<List<List<Delivery>>> claimNow(Claim claim, ClaimRequest request) {
@@ -150,7 +150,7 @@ final class LateMessages {
                 return CompletableFuture.completedFuture(Collections.nCopies(request.limits().length, List.of()));
             }
             Delivery first = deliveriesByReceiver.get(0).get(0);
-            Fault fault = faults.hit(Effect.REORDER, request.queue());
+            Fault fault = faults.hit(Effect.REORDER, request);
             if (fault == null) {
                 return deliver(first, claim, request);
             }

@@ -24,10 +24,15 @@ class HistoryConfiguration {
         return new EventRecorder(history, clocks);
     }
 
-    /** Sends the engine's events to both the metrics and the history. */
+    @Bean
+    PollHistory pollHistory() {
+        return new PollHistory();
+    }
+
+    /** Sends the engine's events to the metrics and the histories. */
     @Bean
     @Primary
-    MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder) {
-        return new MessageObservers(eventCounts, recorder);
+    MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder, PollHistory polls) {
+        return new MessageObservers(eventCounts, new MessageObservers(recorder, polls));
     }
 }

@@ -23,6 +23,12 @@ record MessageObservers(MessageObserver first, MessageObserver second) implement
     }
 
     @Override
+    public void polled(Receive request) {
+        first.polled(request);
+        second.polled(request);
+    }
+
+    @Override
     public void received(Receive request, List<Delivery> deliveries) {
         first.received(request, deliveries);
         second.received(request, deliveries);

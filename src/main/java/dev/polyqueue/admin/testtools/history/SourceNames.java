@@ -1,5 +1,8 @@
 package dev.polyqueue.admin.testtools.history;
 
+import dev.polyqueue.api.aws.lambda.FunctionArn;
+import org.apache.commons.lang3.Strings;
+import java.util.Locale;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
@@ -83,7 +86,7 @@ public final class SourceNames {
                 : List.of(source.api().name(), source.region(), compartment);
     }
 
-    /** Whether the text is the source's name, its name with a qualifier, or its OCID. */
+    /** Whether the text is the source's name, its name with a qualifier, or its OCID, ARN or URL. */
     public boolean isNamed(EventSource source, String text) {
         String name = name(source);
         if (text.equals(name)) {
@@ -92,7 +95,45 @@ public final class SourceNames {
         if (text.startsWith(name + "@")) {
             return qualifiers(source).stream().anyMatch(text.substring(name.length() + 1)::equalsIgnoreCase);
         }
-        return source instanceof InQueue in && source.provider() == Provider.OCI && isOcidOf(uniqueName(in), text);
+        return switch (source.api()) {
+            case OCI -> source instanceof InQueue in && isOcidOf(uniqueName(in), text);
+            case MNS -> isMnsAddressOf(source, (source instanceof InQueue ? "queues/" : "topics/") + name, text);
+            default -> isAwsAddressOf(source, name, text);
+        };
+    }
+
+    private static boolean isAwsAddressOf(EventSource source, String name, String text) {
+        if (text.startsWith("arn:")) {
+            String service = source.api().name().toLowerCase(Locale.ROOT);
+            return text.endsWith(String.join(":", "", service, source.region(), source.account(), name));
+        }
+        return text.contains("://") && text.endsWith("/" + source.account() + "/" + name);
+    }
+
+    private static boolean isMnsAddressOf(EventSource source, String path, String text) {
+        if (text.startsWith("acs:")) {
+            String owner = String.join(":", "acs:mns", source.region(), source.account(), "");
+            return text.equals(owner + path) || text.equals(owner + "/" + path);
+        }
+        return text.contains("://") && text.endsWith("/" + path);
+    }
+
+    /**
+     * The names that the console's diagram gives the source's consumer groups, such as {@code billing} and, for its dead
+     * letters, {@code billing-dlq}.
+     */
+    public List<String> groupNames(EventSource source) {
+        return consumerGroups(source).stream()
+                .map(name -> name + suffix((InQueue) source))
+                .toList();
+    }
+
+    /** Whether the text is one of the source's {@link #groupNames}, or the same with an OCID for the display name. */
+    public boolean hasGroupName(EventSource source, String text) {
+        return source instanceof InQueue in
+                && source.provider() == Provider.OCI
+                && text.endsWith(suffix(in))
+                && hasConsumerGroup(in, Strings.CS.removeEnd(text, suffix(in)));
     }
 
     private static boolean isOcidOf(String lastPart, String text) {
@@ -153,13 +194,22 @@ public final class SourceNames {
         return HttpAddress.withoutPassword(subscription.endpoint().address());
     }
 
-    /** Whether the text is the subscription's name, readable name, endpoint or ARN. */
+    /** Whether the text is the subscription's name, endpoint or ARN, or the name of its queue or function. */
     public boolean isNamed(InTopic source, Subscription subscription, String text) {
         return text.equals(subscription.name())
                 || PhoneNumbers.normalize(text)
                         .equals(PhoneNumbers.normalize(subscription.endpoint().address()))
-                || text.equals(name(source, subscription))
-                || text.startsWith("arn:") && text.endsWith(":" + subscription.name());
+                || text.equals(endpoint(subscription))
+                || text.startsWith("arn:") && text.endsWith(":" + subscription.name())
+                || text.equals(targetName(subscription))
+                        && source.topic().subscriptions().stream()
+                                .noneMatch(other -> other.name().equals(text));
+    }
+
+    private static @Nullable String targetName(Subscription subscription) {
+        return FunctionArn.parse(subscription.endpoint().address())
+                .map(FunctionArn::name)
+                .orElse(subscription.endpoint().queue());
     }
 
     /** Why the event's subscriptions or function did not get or process the message; null if they did, or if unknown. */

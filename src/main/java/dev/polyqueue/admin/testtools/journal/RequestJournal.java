@@ -105,6 +105,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                         : entries.failures().get(0);
         String message = error == null ? null : Redaction.message(error);
         String queue = Redaction.name(call.knownQueueName());
+        String consumerGroup = Redaction.name(call.consumerGroupName());
         String topic = Redaction.name(call.topicName());
         Instant time = Instant.ofEpochMilli(clocks.now(account));
         synchronized (this) { // keeps entries in number order, so that cursors miss none
@@ -117,6 +118,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                     call.api().name(),
                     Objects.requireNonNullElse(call.action(), UNKNOWN_ACTION),
                     queue,
+                    consumerGroup,
                     topic,
                     call.request().address(),
                     status,

@@ -39,9 +39,9 @@ final class RequestLog {
     }
 
     private record QueueName(
-            String account, String api, @Nullable String queue) {
+            String account, String api, @Nullable String queue, @Nullable String consumerGroup) {
         static QueueName of(RequestView request) {
-            return new QueueName(request.account(), request.api(), request.queue());
+            return new QueueName(request.account(), request.api(), request.queue(), request.consumerGroup());
         }
     }
 
@@ -52,7 +52,7 @@ final class RequestLog {
     private record Entry(RequestView request, String owner, long @Nullable [] repeats) {
 
         int bytes() {
-            int characters = length(request.queue()) + length(request.topic()) + length(request.errorMessage());
+            int characters = length(request.queue()) + length(request.consumerGroup()) + length(request.topic()) + length(request.errorMessage());
             return ENTRY_BYTES + Character.BYTES * characters + (repeats == null ? 0 : REPEATS * Long.BYTES);
         }
 
@@ -79,7 +79,7 @@ final class RequestLog {
     private final long maxBytes;
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
 
-    /** For each queue whose latest request was an empty receive, the entry of that request. */
+    /** For each queue or consumer group whose latest request was an empty receive, the entry of that request. */
     private final Map<QueueName, Entry> emptyReceives = new HashMap<>();
 
     private final Map<String, Usage> usages = latestAccounts();

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.journal;
 
+import dev.polyqueue.api.oci.queue.Capabilities;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.polyqueue.admin.testtools.FailureTexts;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param action {@code unknown} if the API has no such action, or refused the request before reading it
  * @param queue the name in the request, whether or not the queue exists. For OCI, the display name if the queue was
  *     found, otherwise the OCID
+ * @param consumerGroup in OCI, the display name of the consumer group that the request addresses, or its OCID if it was
+ *     not found
  * @param caller the client's IP address and port
  * @param status the HTTP status; 0 if there was no response
  * @param error the error code of the request, or of its first failed entry
@@ -39,6 +42,7 @@ public record RequestView(
         String api,
         String action,
         @Nullable String queue,
+        @Nullable String consumerGroup,
         @Nullable String topic,
         String caller,
         int status,
@@ -80,6 +84,7 @@ public record RequestView(
                 api,
                 action,
                 queue,
+                consumerGroup,
                 topic,
                 caller,
                 status,
@@ -96,7 +101,10 @@ public record RequestView(
     /** The action and its target, such as {@code DeleteMessage on orders}. */
     public String subject() {
         return (action.equals(RequestJournal.UNKNOWN_ACTION) ? "Unknown " + api + " action" : action)
-                + (queue != null ? " on " + queue : topic != null ? " on the topic " + topic : "");
+                + (queue != null ? " on " + queue : topic != null ? " on the topic " + topic : "")
+                + (consumerGroup == null || consumerGroup.equals(Capabilities.DEFAULT_PRIMARY_NAME)
+                        ? ""
+                        : " (consumer group " + consumerGroup + ")");
     }
 
     /** One line for a failure message, such as {@code DeleteMessageBatch on orders: 1 of 3 entries failed with ...}. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.description;
 
+import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
@@ -168,6 +169,11 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
     @Override
     public Set<String> receiveActions() {
         return Set.of("GetMessages");
+    }
+
+    @Override
+    public Set<String> consumerGroupActions() {
+        return OciHttp.CONSUMER_GROUP_ACTIONS;
     }
 
     @Override

@@ -36,6 +36,11 @@ public final class FilterLanguage implements AttributeFilter.Language {
         return condition == null ? AttributeFilter.ALL : condition;
     }
 
+    /** Whether a filter reads an attribute's value as a number. */
+    public static boolean isNumber(String value) {
+        return Decimal.of(value) != null;
+    }
+
     /** Parses a filter into a tree of conditions; null if it is blank. */
     static @Nullable Condition parse(String text) {
         checkCharacters(text);

@@ -24,7 +24,7 @@ public record Capabilities(
         @Nullable String primaryDisplayName,
         @Nullable Integer primaryDeliveryCount) {
 
-    private static final String DEFAULT_PRIMARY_NAME = "Primary Consumer Group";
+    public static final String DEFAULT_PRIMARY_NAME = "Primary Consumer Group";
 
     // The attributes in which the primary consumer group keeps its initial settings
     private static final String INITIALLY_ENABLED = "initiallyEnabled";

@@ -65,10 +65,17 @@ public class OciQueueDirectory {
      */
     public OciConsumerGroup openConsumerGroup(String queueId, @Nullable String consumerGroupId, OciCaller caller) {
         OciQueue queue = openQueue(queueId, caller);
-        return queue.findConsumerGroup(consumerGroupId, now(queue))
+        OciConsumerGroup consumerGroup = findConsumerGroupOf(queue, consumerGroupId)
                 .or(() -> queues.findAgain(queue.engineQueue()) // another server may have just created it
                         .flatMap(found -> new OciQueue(found).findConsumerGroup(consumerGroupId, now(queue))))
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + consumerGroupId));
+        caller.recordConsumerGroup(consumerGroup.displayName());
+        return consumerGroup;
+    }
+
+    /** @param consumerGroupId null for the primary consumer group */
+    public Optional<OciConsumerGroup> findConsumerGroupOf(OciQueue queue, @Nullable String consumerGroupId) {
+        return queue.findConsumerGroup(consumerGroupId, now(queue));
     }
 
     /**
@@ -116,6 +123,7 @@ public class OciQueueDirectory {
     private static OciConsumerGroup allowedConsumerGroup(
             Optional<OciConsumerGroup> found, String id, OciCaller caller) {
         OciConsumerGroup consumerGroup = found.orElseThrow(() -> OciErrors.notFound("consumer group " + id));
+        caller.recordConsumerGroup(consumerGroup.displayName());
         caller.checkMayUseQueue(consumerGroup.queue().displayName());
         return consumerGroup;
     }

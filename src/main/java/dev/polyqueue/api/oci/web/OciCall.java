@@ -1,5 +1,7 @@
 package dev.polyqueue.api.oci.web;
 
+import dev.polyqueue.api.oci.resource.OciConsumerGroup;
+import java.util.Optional;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.CallEntries;
 import dev.polyqueue.api.oci.OciCaller;
@@ -45,6 +47,7 @@ final class OciCall extends ApiCall implements OciCaller {
     private final OciSettings settings;
     private final OciQueueDirectory directory;
     private Map<String, String> parameters = Map.of();
+    private volatile @Nullable String consumerGroup;
 
     /** A routing error, which is reported only after the caller is authenticated. */
     private @Nullable OciException routingError;
@@ -128,17 +131,43 @@ final class OciCall extends ApiCall implements OciCaller {
         return principal() == null ? Tenancies.accountOf(tenancy()) : Tenancies.DEFAULT_ACCOUNT;
     }
 
-    /** Finds the queue's display name, also for a primary consumer group, whose OCID is that of its queue. */
+    /** Finds the queue's display name, and records the consumer group's on the way. */
     @Override
     protected @Nullable String findQueueName() {
         if ("CreateQueue".equals(action())) {
             return JsonBody.field(request().body(), "displayName");
         }
-        String id = pathVariables().getOrDefault("queueId", pathVariables().getOrDefault("consumerGroupId", ""));
-        return directory
-                .findQueue(account(), Ocid.withoutDeadLetters(id))
-                .map(OciQueue::displayName)
-                .orElse(null);
+        String queueId = pathVariables().get("queueId");
+        Optional<OciQueue> queue;
+        Optional<OciConsumerGroup> group;
+        if (queueId == null) {
+            group = Optional.ofNullable(consumerGroupId()).flatMap(id -> directory.findConsumerGroup(account(), id));
+            queue = group.map(OciConsumerGroup::queue);
+        } else {
+            queue = directory.findQueue(account(), Ocid.withoutDeadLetters(queueId));
+            group = queue.flatMap(found -> directory.findConsumerGroupOf(found, consumerGroupId()));
+        }
+        group.ifPresent(found -> recordConsumerGroup(found.displayName()));
+        return queue.map(OciQueue::displayName).orElse(null);
+    }
+
+    private @Nullable String consumerGroupId() {
+        return pathVariables().getOrDefault("consumerGroupId", parameters.get("consumerGroupId"));
+    }
+
+    @Override
+    public void recordConsumerGroup(String displayName) {
+        consumerGroup = displayName;
+    }
+
+    /** The consumer group's display name, or its OCID if it was not found. */
+    @Override
+    public @Nullable String consumerGroupName() {
+        String action = action();
+        if (action == null || !OciHttp.CONSUMER_GROUP_ACTIONS.contains(action)) {
+            return null;
+        }
+        return consumerGroup != null ? consumerGroup : consumerGroupId();
     }
 
     /** The queue's display name, or its OCID if the request ended before the queue was looked up. */

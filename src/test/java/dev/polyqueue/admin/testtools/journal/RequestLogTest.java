@@ -81,6 +81,7 @@ class RequestLogTest {
                         "ReceiveMessage",
                         queue,
                         null,
+                        null,
                         "",
                         200,
                         Outcome.SUCCEEDED,
