@@ -4028,6 +4028,9 @@ components:
         queue:
           type: string
           description: "The name in the request, whether or not the queue exists. For OCI, the display name if the queue was found, otherwise the OCID"
+        consumerGroup:
+          type: string
+          description: "In OCI, the display name of the consumer group that the request addresses, or its OCID if it was not found"
         topic:
           type: string
         caller:

@@ -100,13 +100,13 @@ paths:
         example: "000000000000"
       - name: queue
         in: query
-        description: "Name of the queue. If several have it, add `@` and the region or compartment"
+        description: "The queue's name, URL, ARN or OCID. If several queues have the name, add `@` and the region or compartment. Unless a queue has that name, `billing` is the OCI consumer group of that name, and `billing-dlq` its dead-letter queue"
         schema:
           type: string
         example: peeked
       - name: consumerGroup
         in: query
-        description: Name of a consumer group of that queue
+        description: "An OCI consumer group's display name or OCID, or `primary`"
         schema:
           type: string
       - name: topic
@@ -116,7 +116,7 @@ paths:
           type: string
       - name: subscription
         in: query
-        description: "A subscription of that topic, by its name or its endpoint; in SNS also by its ARN or the name of its queue"
+        description: "A subscription of that topic, by its name, endpoint or ARN, or by the name of its queue or function"
         schema:
           type: string
       - name: endpoint
@@ -184,7 +184,7 @@ paths:
       tags:
       - Events
       summary: Waits until the consumers of a queue are done
-      description: "Responds when no message of the queue is visible, delayed or in flight. Dead letters do not count."
+      description: "Responds when no message of the queue is visible, delayed or in flight. Dead letters do not count. Once one of the queue's consumer groups has been polled, groups that never have been do not count either. If such a group has messages and is not the primary one, the account gets a warning."
       operationId: awaitIdle
       parameters:
       - name: queue
@@ -196,7 +196,7 @@ paths:
         example: empty
       - name: consumerGroup
         in: query
-        description: The only consumer group that counts
+        description: "The only consumer group that counts, whether or not it has been polled"
         required: false
         schema:
           type:
@@ -318,7 +318,12 @@ paths:
         example: SendMessage
       - name: queue
         in: query
-        description: Name of the queue
+        description: "The queue, named as for events"
+        schema:
+          type: string
+      - name: consumerGroup
+        in: query
+        description: "The OCI consumer group, named as for events"
         schema:
           type: string
       - name: topic
@@ -1375,7 +1380,12 @@ components:
           description: "The action to hit, including its batch form"
         queue:
           type: string
-          description: The name of the queue whose requests to hit
+          description: "The queue whose requests to hit, named as for events"
+          maxLength: 256
+          minLength: 0
+        consumerGroup:
+          type: string
+          description: The OCI consumer group whose requests to hit
           maxLength: 256
           minLength: 0
         topic:
@@ -1437,7 +1447,12 @@ components:
           description: "The action to hit, including its batch form"
         queue:
           type: string
-          description: The name of the queue whose requests to hit
+          description: "The queue whose requests to hit, named as for events"
+          maxLength: 256
+          minLength: 0
+        consumerGroup:
+          type: string
+          description: The OCI consumer group whose requests to hit
           maxLength: 256
           minLength: 0
         topic:
@@ -1620,6 +1635,9 @@ components:
         queue:
           type: string
           description: "The name in the request, whether or not the queue exists. For OCI, the display name if the queue was found, otherwise the OCID"
+        consumerGroup:
+          type: string
+          description: "In OCI, the display name of the consumer group that the request addresses, or its OCID if it was not found"
         topic:
           type: string
         caller:

@@ -1,5 +1,6 @@
 package dev.polyqueue.security;
 
+import java.util.regex.Pattern;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.platform.settings.ConsoleSettings;
@@ -140,15 +141,24 @@ class SecurityConfiguration {
 
     /**
      * Exempts API calls from the strict firewall. Their paths and headers may contain characters that it refuses, and
-     * no API rule depends on the path.
+     * no API rule depends on the path. The queue in a wait for idleness may be a URL or an OCI display name, so that one
+     * path segment may have encoded slashes, semicolons and percent signs.
      */
     @Bean
     HttpFirewall firewall() {
+        Pattern idlePath = Pattern.compile("/_polyqueue/queues/[^/;]+/idle");
+        StrictHttpFirewall forIdle = new StrictHttpFirewall();
+        forIdle.setAllowUrlEncodedSlash(true);
+        forIdle.setAllowUrlEncodedDoubleSlash(true);
+        forIdle.setAllowUrlEncodedPercent(true);
+        forIdle.setAllowSemicolon(true);
         StrictHttpFirewall strict = new StrictHttpFirewall() {
             @Override
             public FirewalledRequest getFirewalledRequest(HttpServletRequest request) {
                 if (ApiCall.find(request) == null) {
-                    return super.getFirewalledRequest(request);
+                    return idlePath.matcher(request.getRequestURI()).matches()
+                            ? forIdle.getFirewalledRequest(request)
+                            : super.getFirewalledRequest(request);
                 }
                 return new FirewalledRequest(request) {
                     @Override

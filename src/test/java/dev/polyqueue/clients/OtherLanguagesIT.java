@@ -60,7 +60,8 @@ class OtherLanguagesIT {
             p -> p.expect(request("Publish").topic("news"), Duration.ZERO),
             p -> p.awaitIdle("jobs", "adit", Duration.ZERO),
             p -> p.expect(request("GetMessages").queue("jobs").consumerGroup("audit"), Duration.ZERO),
-            p -> p.inject(error("GetMessages").queue("jobs").consumerGroup("audit")).awaitHits(1, Duration.ZERO),
+            p -> p.inject(error("GetMessages").queue("jobs").consumerGroup("audit"))
+                    .awaitHits(1, Duration.ZERO),
             p -> p.inject(error("DeleteMesage")),
             p -> p.queueUrl("alkie"));
 

@@ -19,15 +19,17 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sns.model.MessageAttributeValue;
 
-/** Checks take the names that the console shows, and compare attributes as filters do, in AWS and MNS. */
+/** Checks take the names that the console shows, and compare attributes as filters do. */
 class NamesAndTypesIT {
 
     private final CreatedAccount test = CreatedAccount.with("""
             sqs:
               queues: [{name: orders}, {name: other}]
+            oci:
+              queues: [{displayName: 'in/out; 100%', compartmentId: shop}]
             mns:
               queues: [{name: mails}, {name: spare}]
-              topics: [{name: news}]
+              topics: [{name: bulletin}]
             """);
     private final TestAccount tools = test.tools;
     private final SnsClient sns = Sns.client(TestServer.shared().url(), tools.number, "secret", "us-east-1");
@@ -46,13 +48,25 @@ class NamesAndTypesIT {
         tools.send(test.url("orders"), "order");
 
         for (String name : List.of(test.url("orders"), ordersArn, "orders@us-east-1")) {
-            assertThat(values(tools.get("events?queue=" + encode(name)), "body")).containsExactly("order");
-            assertThat(tools.requests("action=SendMessage&queue=" + encode(name))).hasSize(1);
+            assertThat(values(tools.get("events?queue=" + encode(name)), "body"))
+                    .containsExactly("order");
+            assertThat(tools.requests("action=SendMessage&queue=" + encode(name)))
+                    .hasSize(1);
             failure(tools.get("queues/" + encode(name) + "/idle"), 408, "Timeout");
-            assertThat(tools.post("faults", "{\"queue\": \"" + name + "\", \"duplicate\": true}").at("/queue").stringValue())
+            assertThat(tools.post("faults", "{\"queue\": \"" + name + "\", \"duplicate\": true}")
+                            .at("/queue")
+                            .stringValue())
                     .isEqualTo("orders");
         }
         failure(tools.get("events?queue=" + ordersArn.replace("us-east-1", "eu-west-1")), 409, "UnknownQueue");
+    }
+
+    @Test
+    void anOciDisplayNameMayHaveCharactersThatPathsReserve() {
+        test.put(test.ocid("in/out; 100%"), "job");
+
+        assertThat(failure(tools.get("queues/in%2Fout%3B%20100%25/idle"), 408, "Timeout")).contains("waits in in/out; 100%");
+        assertThat(tools.get("queues/in%2Fout/messages").status()).as("other paths stay strict").isEqualTo(400);
     }
 
     @Test
@@ -77,44 +91,57 @@ class NamesAndTypesIT {
 
     @Test
     void mnsIsNamedByUrlsAndArnsAndASubscriptionByItsQueue() {
-        var news = test.mns.getTopicRef("news");
+        var bulletin = test.mns.getTopicRef("bulletin");
         var subscription = new SubscriptionMeta();
         subscription.setSubscriptionName("to-mails");
-        String owner = "acs:mns:cn-hangzhou:" + tools.number + ":";
+        String owner = "acs:mns:cn-local:" + tools.number + ":";
         subscription.setEndpoint(owner + "queues/mails");
-        news.subscribe(subscription);
+        bulletin.subscribe(subscription);
         var message = new Base64TopicMessage();
         message.setMessageBody("letter");
-        news.publishMessage(message);
+        bulletin.publishMessage(message);
 
-        for (String name : List.of(owner + "/topics/news", news.getTopicURL())) {
-            assertThat(values(tools.get("events?type=pushed&subscription=mails&wait=60s&topic=" + encode(name)), "subscription"))
+        for (String name : List.of(owner + "/topics/bulletin", bulletin.getTopicURL())) {
+            assertThat(values(
+                            tools.get("events?type=pushed&subscription=mails&wait=60s&topic=" + encode(name)),
+                            "subscription"))
                     .containsExactly("to-mails");
         }
         test.sendToMns("spare", "other");
-        for (String name : List.of(owner + "queues/mails", test.mns.getQueueRef("mails").getQueueURL())) {
-            assertThat(values(tools.get("events?type=sent&wait=60s&queue=" + encode(name)), "queue")).containsExactly("mails");
+        for (String name :
+                List.of(owner + "queues/mails", test.mns.getQueueRef("mails").getQueueURL())) {
+            assertThat(values(tools.get("events?type=sent&wait=60s&queue=" + encode(name)), "queue"))
+                    .containsExactly("mails");
         }
     }
 
     @Test
     void aCheckMatchesTheAttributesThatAFilterPolicyMatches() {
         List<String> attributes = List.of(
-                "Number 7.5", "Number 007.500", "Number 75e-1", "String 7.5", "String.Array [1, 7.5]", "String.Array [\"7.5\"]", "Number 8");
+                "Number 7.5",
+                "Number 007.500",
+                "Number 75e-1",
+                "String 7.5",
+                "String.Array [1, 7.5]",
+                "String.Array [\"7.5\"]",
+                "Number 8");
         subscribe("orders", "{\"n\": [{\"numeric\": [\"=\", 7.5]}]}");
         subscribe("other", "{\"n\": [\"7.5\"]}");
         for (String attribute : attributes) {
             String[] parts = attribute.split(" ", 2);
             var value = MessageAttributeValue.builder().dataType(parts[0]).stringValue(parts[1]);
-            sns.publish(publish -> publish.topicArn(topic).message(attribute).messageAttributes(Map.of("n", value.build())));
+            sns.publish(publish ->
+                    publish.topicArn(topic).message(attribute).messageAttributes(Map.of("n", value.build())));
         }
 
         assertThat(published("7.5"))
                 .containsExactly("Number 7.5", "Number 007.500", "Number 75e-1", "String.Array [1, 7.5]")
-                .containsExactlyInAnyOrderElementsOf(values(tools.get("events?queue=orders&exactly=4&wait=10s"), "decodedBody"));
+                .containsExactlyInAnyOrderElementsOf(
+                        values(tools.get("events?queue=orders&exactly=4&wait=10s"), "decodedBody"));
         assertThat(published("\"7.5\""))
                 .containsExactly("String 7.5", "String.Array [\"7.5\"]")
-                .containsExactlyInAnyOrderElementsOf(values(tools.get("events?queue=other&exactly=2&wait=10s"), "decodedBody"));
+                .containsExactlyInAnyOrderElementsOf(
+                        values(tools.get("events?queue=other&exactly=2&wait=10s"), "decodedBody"));
         assertThat(failure(tools.get("events?topic=shop&type=published&atLeast=1&attribute.n=%228%22"), 408, "Timeout"))
                 .contains("attribute.n=8 (of the type Number, not String)");
     }
@@ -128,7 +155,8 @@ class NamesAndTypesIT {
                 "flag", new MessagePropertyValue(PropertyType.BOOLEAN, "TRUE")));
         test.mns.getQueueRef("mails").putMessage(message);
 
-        assertThat(values(tools.get("events?attribute.number=7.5&attribute.text=%227.5%22&attribute.flag=true"), "queue"))
+        assertThat(values(
+                        tools.get("events?attribute.number=7.5&attribute.text=%227.5%22&attribute.flag=true"), "queue"))
                 .containsExactly("mails");
         assertThat(failure(tools.get("events?atLeast=1&attribute.text=7.5"), 408, "Timeout"))
                 .contains("(of the type STRING, not Number)");

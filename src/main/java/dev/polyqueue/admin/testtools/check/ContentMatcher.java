@@ -1,14 +1,11 @@
 package dev.polyqueue.admin.testtools.check;
 
-import tools.jackson.databind.node.StringNode;
-import tools.jackson.databind.node.DecimalNode;
-import java.util.stream.Stream;
-import dev.polyqueue.api.oci.filter.FilterLanguage;
-import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.MessageBodies.Content;
 import dev.polyqueue.admin.MessageBodies.Wrapper;
 import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.api.aws.Limits;
+import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import java.util.Collection;
@@ -16,8 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.commons.lang3.Strings;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.DecimalNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Compares a message's body and attributes with what a check expects. Each method returns the difference, or nothing if
@@ -109,8 +109,8 @@ record ContentMatcher(boolean isRaw) {
         if (isOfNumberType(attribute) && number.isPresent()) {
             return number.stream();
         }
-        JsonNode json = MessageBodies.literal(
-                attribute.type().equals(MNS_BOOLEAN) ? value.toLowerCase(Locale.ROOT) : value);
+        JsonNode json =
+                MessageBodies.literal(attribute.type().equals(MNS_BOOLEAN) ? value.toLowerCase(Locale.ROOT) : value);
         Stream.Builder<JsonNode> values = Stream.<JsonNode>builder().add(StringNode.valueOf(value));
         if (attribute.type().isEmpty() && FilterLanguage.isNumber(value)) {
             number.ifPresent(values);
@@ -135,9 +135,11 @@ record ContentMatcher(boolean isRaw) {
                     ? " (which a filter does not read as a number)"
                     : "";
         }
-        boolean differs = isOfNumberType(attribute) ? expected.isString() : expected.isNumber() && !type.equals(SNS_ARRAY);
+        boolean differs =
+                isOfNumberType(attribute) ? expected.isString() : expected.isNumber() && !type.equals(SNS_ARRAY);
         return differs
-                ? " (of the type " + FailureTexts.excerpt(type) + ", not " + (expected.isNumber() ? "Number" : "String") + ")"
+                ? " (of the type " + FailureTexts.excerpt(type) + ", not " + (expected.isNumber() ? "Number" : "String")
+                        + ")"
                 : "";
     }
 

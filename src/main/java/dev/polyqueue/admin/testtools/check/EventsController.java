@@ -123,7 +123,8 @@ class EventsController {
     }
 
     private EventFilter filter(TestAccounts accounts, Map<String, String> parameters, Set<String> others) {
-        return new EventFilter(parameters, finder.resolve(accounts.names(), SourceFilter.of(parameters)), others, names);
+        return new EventFilter(
+                parameters, finder.resolve(accounts.names(), SourceFilter.of(parameters)), others, names);
     }
 
     /** Streams the selected events as they happen, starting with past ones. */

@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.testtools.check;
 
-import dev.polyqueue.admin.testtools.fault.FaultRequest;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.fault.Fault;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
+import dev.polyqueue.admin.testtools.fault.FaultRequest;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
@@ -154,7 +154,8 @@ class FaultChecks {
                             return failure != null
                                             && EngineException.causeOf(failure) instanceof CheckFailedException unknown
                                             && requests.stream()
-                                                    .noneMatch(each -> fault.matchesTarget(each.queue(), each.consumerGroup(), each.topic()))
+                                                    .noneMatch(each -> fault.matchesTarget(
+                                                            each.queue(), each.consumerGroup(), each.topic()))
                                     ? String.valueOf(unknown.getMessage())
                                     : reason(accounts, fault, requests) + mappingHint(accounts, fault);
                         },

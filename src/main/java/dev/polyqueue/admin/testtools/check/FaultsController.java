@@ -87,7 +87,8 @@ class FaultsController {
     @ResponseStatus(HttpStatus.CREATED)
     FaultView addFault(TestAccounts accounts, @RequestBody @Valid FaultRequest request) {
         SourceFilter target = finder.withPlainNames(accounts.names(), FaultChecks.target(request));
-        Fault fault = request.withTarget(target.queue(), target.consumerGroup(), target.topic()).toFault(accounts.names(), apis, history.lastNumber());
+        Fault fault = request.withTarget(target.queue(), target.consumerGroup(), target.topic())
+                .toFault(accounts.names(), apis, history.lastNumber());
         faults.add(fault);
         return FaultView.of(fault);
     }

@@ -1,9 +1,5 @@
 package dev.polyqueue.admin.testtools.check;
 
-import java.util.stream.Collectors;
-import dev.polyqueue.platform.AccountWarnings;
-import dev.polyqueue.admin.testtools.history.SourceNames;
-import dev.polyqueue.admin.testtools.history.PollHistory;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
@@ -13,8 +9,11 @@ import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.admin.testtools.history.PollHistory;
+import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.platform.AccountWarnings;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -27,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -62,7 +62,10 @@ class IdleController {
             Waits waits,
             WrongAccountDetector wrongAccount,
             MessageTexts texts,
-            Reports reports, PollHistory polls, SourceNames names, AccountWarnings warnings) {
+            Reports reports,
+            PollHistory polls,
+            SourceNames names,
+            AccountWarnings warnings) {
         this.messages = messages;
         this.history = history;
         this.finder = finder;

@@ -153,7 +153,8 @@ class RequestChecks {
         // A name could not be translated if its queue or consumer group was created during the check.
         if (name != null && !name.equals(names.name(first))
                 || group != null && !names.consumerGroups(first).contains(group)) {
-            throw new InvalidRequestException("Select these requests by the plain name, which is " + names.label(first));
+            throw new InvalidRequestException(
+                    "Select these requests by the plain name, which is " + names.label(first));
         }
         if (expected.isNone() && sources.stream().map(EventSource::api).noneMatch(filter::hasActionOf)) {
             String text = "There can be no " + filter.noun() + filter.criteria() + ", because "

@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.testtools.check;
 
-import java.util.function.UnaryOperator;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.KnownNames;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Selects journal entries by the parameters of a check. */
 final class RequestFilter {
 
-    static final Set<String> PARAMETERS = Set.of("action", "queue", "consumerGroup", "topic", "outcome", "fault", "error");
+    static final Set<String> PARAMETERS =
+            Set.of("action", "queue", "consumerGroup", "topic", "outcome", "fault", "error");
 
     private static final Pattern FAULT = Pattern.compile("true|false|[0-9]{1,19}");
 
@@ -43,7 +44,11 @@ final class RequestFilter {
      * @param toPlainNames translates the given names into those that the journal has
      * @throws InvalidRequestException if a parameter is unknown, or has a value that no request can have
      */
-    RequestFilter(Map<String, String> parameters, Set<String> others, ApiNames apis, UnaryOperator<SourceFilter> toPlainNames) {
+    RequestFilter(
+            Map<String, String> parameters,
+            Set<String> others,
+            ApiNames apis,
+            UnaryOperator<SourceFilter> toPlainNames) {
         for (String name : parameters.keySet()) {
             if (!PARAMETERS.contains(name) && !others.contains(name)) {
                 throw new InvalidRequestException("There is no parameter " + name + ". Requests are selected by "

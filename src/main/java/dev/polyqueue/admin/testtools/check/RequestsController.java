@@ -94,7 +94,8 @@ class RequestsController {
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
-        RequestFilter filter = new RequestFilter(parameters, ExpectedCount.PARAMETERS, apis, given -> finder.withPlainNames(accounts.names(), given));
+        RequestFilter filter = new RequestFilter(
+                parameters, ExpectedCount.PARAMETERS, apis, given -> finder.withPlainNames(accounts.names(), given));
         return checks.check(
                         accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle, allowPending))
                 .thenApply(found -> new Requests(found.requests(), String.valueOf(found.cursor())));

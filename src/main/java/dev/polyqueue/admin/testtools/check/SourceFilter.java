@@ -99,7 +99,9 @@ record SourceFilter(
         String name = name();
         return !(source instanceof InQueue ? isAboutTopics() : isAboutQueues())
                 && (region == null || region.equals(source.region()))
-                && (name == null || !(source instanceof ToPhone) && names.isNamed(source, name) || acceptsGroupName && names.hasGroupName(source, name))
+                && (name == null
+                        || !(source instanceof ToPhone) && names.isNamed(source, name)
+                        || acceptsGroupName && names.hasGroupName(source, name))
                 && (consumerGroup == null || names.hasConsumerGroup(source, consumerGroup))
                 && (subscription == null
                         || source.hasEndpoint(subscription)

@@ -115,7 +115,8 @@ final class SourceFinder {
         if (!selected(all, plain).equals(found)) {
             throw new InvalidRequestException(
                     name == null
-                            ? "Several queues have consumer groups. Name the queue of " + filter.consumerGroup() + " too"
+                            ? "Several queues have consumer groups. Name the queue of " + filter.consumerGroup()
+                                    + " too"
                             : "Requests and faults go by the plain name " + name + ", so they cannot tell "
                                     + filter.name() + " from the others with that name");
         }

@@ -1,16 +1,16 @@
 package dev.polyqueue.admin.testtools.fault;
 
-import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
-import dev.polyqueue.engine.queue.ConsumerGroup;
-import java.util.Optional;
 import dev.polyqueue.api.ActionCatalog;
 import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -103,7 +103,21 @@ public record FaultRequest(
 
     /** Returns a copy with other names for the queue, consumer group and topic. */
     public FaultRequest withTarget(@Nullable String newQueue, @Nullable String newGroup, @Nullable String newTopic) {
-        return new FaultRequest(action, newQueue, newGroup, newTopic, error, entries, delay, drop, duplicate, reorder, times, probability, seed, expiresIn);
+        return new FaultRequest(
+                action,
+                newQueue,
+                newGroup,
+                newTopic,
+                error,
+                entries,
+                delay,
+                drop,
+                duplicate,
+                reorder,
+                times,
+                probability,
+                seed,
+                expiresIn);
     }
 
     /** The error code; null if the fault has no error, or leaves the choice to each API. */

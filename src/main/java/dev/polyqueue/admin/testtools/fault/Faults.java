@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.testtools.fault;
 
-import dev.polyqueue.engine.message.ClaimRequest;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.AccountState;
@@ -10,8 +9,8 @@ import dev.polyqueue.api.aws.lambda.poll.MappingObserver;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ConnectionDroppedException;
 import dev.polyqueue.api.dispatch.FaultInjector;
+import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.Delivery;
-import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Comparator;

@@ -32,7 +32,8 @@ class HistoryConfiguration {
     /** Sends the engine's events to the metrics and the histories. */
     @Bean
     @Primary
-    MessageObserver messageObserver(@Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder, PollHistory polls) {
+    MessageObserver messageObserver(
+            @Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder, PollHistory polls) {
         return new MessageObservers(eventCounts, new MessageObservers(recorder, polls));
     }
 }

@@ -19,8 +19,10 @@ public final class PollHistory implements MessageObserver {
     /** Has the group's name, because a purge changes its ID. A queue's ID is never reused. */
     private record Group(long queueId, String name) {}
 
-    private final Set<Group> polled = Collections.newSetFromMap(
-            Caffeine.newBuilder().maximumSize(MAX_GROUPS).<Group, Boolean>build().asMap());
+    private final Set<Group> polled = Collections.newSetFromMap(Caffeine.newBuilder()
+            .maximumSize(MAX_GROUPS)
+            .<Group, Boolean>build()
+            .asMap());
 
     PollHistory() {}
 

@@ -1,8 +1,5 @@
 package dev.polyqueue.admin.testtools.history;
 
-import dev.polyqueue.api.aws.lambda.FunctionArn;
-import org.apache.commons.lang3.Strings;
-import java.util.Locale;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
@@ -10,6 +7,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.EventSource.ToPhone;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.sns.PhoneNumbers;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -20,11 +18,13 @@ import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.platform.push.HttpAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.Strings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -39,7 +39,10 @@ final class RequestLog {
     }
 
     private record QueueName(
-            String account, String api, @Nullable String queue, @Nullable String consumerGroup) {
+            String account,
+            String api,
+            @Nullable String queue,
+            @Nullable String consumerGroup) {
         static QueueName of(RequestView request) {
             return new QueueName(request.account(), request.api(), request.queue(), request.consumerGroup());
         }
@@ -52,7 +55,10 @@ final class RequestLog {
     private record Entry(RequestView request, String owner, long @Nullable [] repeats) {
 
         int bytes() {
-            int characters = length(request.queue()) + length(request.consumerGroup()) + length(request.topic()) + length(request.errorMessage());
+            int characters = length(request.queue())
+                    + length(request.consumerGroup())
+                    + length(request.topic())
+                    + length(request.errorMessage());
             return ENTRY_BYTES + Character.BYTES * characters + (repeats == null ? 0 : REPEATS * Long.BYTES);
         }
 

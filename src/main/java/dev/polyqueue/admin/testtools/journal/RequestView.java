@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.testtools.journal;
 
-import dev.polyqueue.api.oci.queue.Capabilities;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.api.oci.queue.Capabilities;
 import dev.polyqueue.engine.queue.Api;
 import java.time.Instant;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package dev.polyqueue.api.oci.description;
 
-import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.oci.OciException;
+import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.filter.FilterLanguage;

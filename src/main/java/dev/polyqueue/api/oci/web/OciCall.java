@@ -1,7 +1,5 @@
 package dev.polyqueue.api.oci.web;
 
-import dev.polyqueue.api.oci.resource.OciConsumerGroup;
-import java.util.Optional;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.CallEntries;
 import dev.polyqueue.api.oci.OciCaller;
@@ -12,6 +10,7 @@ import dev.polyqueue.api.oci.OciJson;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.Tenancies;
+import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
 import dev.polyqueue.engine.OverloadedException;
@@ -25,6 +24,7 @@ import dev.polyqueue.security.keys.Rights;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

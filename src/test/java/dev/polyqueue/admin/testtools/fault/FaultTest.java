@@ -69,6 +69,7 @@ class FaultTest {
     }
 
     private static FaultRequest request(@Nullable Integer times, @Nullable Double probability, @Nullable Long seed) {
-        return new FaultRequest(null, null, null, null, null, null, null, null, null, null, times, probability, seed, null);
+        return new FaultRequest(
+                null, null, null, null, null, null, null, null, null, null, times, probability, seed, null);
     }
 }

@@ -77,7 +77,9 @@ class GroupTestToolsIT {
         delete("billing", message);
 
         polyqueue.awaitIdle("orders");
-        assertThat(polyqueue.warnings()).as("only the primary group has a message").isEmpty();
+        assertThat(polyqueue.warnings())
+                .as("only the primary group has a message")
+                .isEmpty();
         assertNotIdle(() -> polyqueue.awaitIdle("orders", "primary", Duration.ZERO), "1 visible");
     }
 
@@ -148,7 +150,8 @@ class GroupTestToolsIT {
         assertThat(polyqueue.events(sent("large-dlq"))).isEmpty();
         polyqueue.awaitIdle("billing");
         assertNotIdle(() -> polyqueue.awaitIdle("billing-dlq", Duration.ZERO), "1 visible");
-        assertThatThrownBy(() -> polyqueue.events(sent("biling-dlq"))).hasMessageContaining("Did you mean billing-dlq?");
+        assertThatThrownBy(() -> polyqueue.events(sent("biling-dlq")))
+                .hasMessageContaining("Did you mean billing-dlq?");
     }
 
     @Test
@@ -195,8 +198,13 @@ class GroupTestToolsIT {
         Oci.assertError(400, () -> get("billing"));
         Oci.assertError(400, () -> get("large"));
         Oci.assertError(400, orders::get);
-        admin.getConsumerGroup(GetConsumerGroupRequest.builder().consumerGroupId(id("large")).build());
-        Oci.assertError(400, () -> admin.getConsumerGroup(GetConsumerGroupRequest.builder().consumerGroupId(billing).build()));
+        admin.getConsumerGroup(
+                GetConsumerGroupRequest.builder().consumerGroupId(id("large")).build());
+        Oci.assertError(
+                400,
+                () -> admin.getConsumerGroup(GetConsumerGroupRequest.builder()
+                        .consumerGroupId(billing)
+                        .build()));
     }
 
     @Test
@@ -231,7 +239,8 @@ class GroupTestToolsIT {
         String unknown = id("large").replace(".oc1.", ".oc2.");
         Oci.assertError(404, () -> get(orders.id(), unknown));
 
-        polyqueue.expect(request("GetMessages").queue("orders").consumerGroup("billing").exactly(3));
+        polyqueue.expect(
+                request("GetMessages").queue("orders").consumerGroup("billing").exactly(3));
         polyqueue.expect(request("GetMessages").consumerGroup(id("large")).exactly(2));
         polyqueue.expect(request("GetMessages").queue(orders.id()).exactly(6));
         polyqueue.expect(request("GetMessages").consumerGroup(unknown).failed());
@@ -242,9 +251,12 @@ class GroupTestToolsIT {
     void aGroupThatNoRequestCanHaveIsRefused() {
         get("billing");
 
-        assertThatThrownBy(() -> polyqueue.expectNone(request("GetMessages").queue("orders").consumerGroup("biling")))
+        assertThatThrownBy(() -> polyqueue.expectNone(
+                        request("GetMessages").queue("orders").consumerGroup("biling")))
                 .hasMessageContaining("There is no consumer group biling in queue orders. Did you mean billing?");
-        assertThatThrownBy(() -> polyqueue.inject(error("GetMessages").consumerGroup("biling")).awaitHits(1, Duration.ZERO))
+        assertThatThrownBy(() -> polyqueue
+                        .inject(error("GetMessages").consumerGroup("biling"))
+                        .awaitHits(1, Duration.ZERO))
                 .hasMessageContaining("Did you mean billing?");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> polyqueue.expectNone(request("PutMessages").queue("billing")))
