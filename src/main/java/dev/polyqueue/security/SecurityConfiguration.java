@@ -1,6 +1,5 @@
 package dev.polyqueue.security;
 
-import java.util.regex.Pattern;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.platform.settings.ConsoleSettings;
@@ -11,6 +10,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterProperties;

@@ -65,8 +65,11 @@ class NamesAndTypesIT {
     void anOciDisplayNameMayHaveCharactersThatPathsReserve() {
         test.put(test.ocid("in/out; 100%"), "job");
 
-        assertThat(failure(tools.get("queues/in%2Fout%3B%20100%25/idle"), 408, "Timeout")).contains("waits in in/out; 100%");
-        assertThat(tools.get("queues/in%2Fout/messages").status()).as("other paths stay strict").isEqualTo(400);
+        assertThat(failure(tools.get("queues/in%2Fout%3B%20100%25/idle"), 408, "Timeout"))
+                .contains("waits in in/out; 100%");
+        assertThat(tools.get("queues/in%2Fout/messages").status())
+                .as("other paths stay strict")
+                .isEqualTo(400);
     }
 
     @Test
