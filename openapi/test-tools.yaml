@@ -968,6 +968,30 @@ paths:
           description: No Content
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/accounts/{account}/oci-config:
+    get:
+      tags:
+      - Accounts
+      summary: Returns an OCI configuration that selects an account
+      description: "OCI's SDKs need a private key to sign requests. This one is generated, and grants no access to a server that has keys."
+      operationId: getOciConfig
+      parameters:
+      - name: account
+        in: path
+        description: "The account that the request is about, 12 digits or `default`"
+        required: true
+        schema:
+          type: string
+        example: "100000000002"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OciConfig"
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
   /_polyqueue/reset:
     post:
       tags:
@@ -1143,6 +1167,19 @@ paths:
                 $ref: "#/components/schemas/WarningList"
 components:
   schemas:
+    AccountConsumerGroup:
+      type: object
+      description: A consumer group of an OCI queue.
+      properties:
+        name:
+          type: string
+          description: The display name
+        id:
+          type: string
+          description: The OCID; the primary group has its queue's
+      required:
+      - id
+      - name
     AccountQueue:
       type: object
       description: A queue of an account.
@@ -1158,6 +1195,11 @@ components:
         id:
           type: string
           description: "The OCID, only for OCI Queue"
+        consumerGroups:
+          type: array
+          description: Only for an OCI queue that has consumer groups
+          items:
+            $ref: "#/components/schemas/AccountConsumerGroup"
       required:
       - api
       - name
@@ -1575,6 +1617,21 @@ components:
       - messages
       - status
       - title
+    OciConfig:
+      type: object
+      description: What a client needs to write an OCI configuration file.
+      properties:
+        profile:
+          type: object
+          additionalProperties:
+            type: string
+          description: "The entries of the file's `DEFAULT` profile, except for `key_file`"
+        privateKey:
+          type: string
+          description: "The contents of the key file, in PEM format"
+      required:
+      - privateKey
+      - profile
     Problem:
       type: object
       description: "An error of the server's own endpoints, in the format of RFC 9457: `detail` says what is wrong and how to correct it. The clouds' APIs have their own error formats."

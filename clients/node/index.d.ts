@@ -61,6 +61,11 @@ export interface Polyqueue {
   readonly secretAccessKey: string;
   /** The tenancy OCID for OCI Queue. */
   readonly tenancyId: string;
+  /**
+   * The path of an OCI SDK configuration file whose DEFAULT profile has the tenancy and a generated key. The file is
+   * deleted with the account. Clients also need the endpoint.
+   */
+  readonly ociConfigFile: string;
   /** The environment variables that point SQS, SNS, STS and Lambda at this account and hide the user's own credentials. */
   readonly environment: Record<string, string>;
   /** The endpoint, region and credentials as AWS SDK client options: new SQSClient(polyqueue.aws) */
@@ -70,6 +75,8 @@ export interface Polyqueue {
   queueUrl(name: string): string;
   /** Returns the OCID of an existing OCI queue. */
   queueId(name: string): string;
+  /** Returns the OCID of an OCI queue's consumer group. Both are given by their display names. */
+  consumerGroupId(queue: string, name: string): string;
 
   /**
    * Waits for matching events and returns them. The default type is 'sent', or 'published' for a topic.

@@ -2,7 +2,9 @@
 // An account's test tools, documented in index.d.ts. The server does the work and writes the messages, so that all
 // clients behave alike.
 
-const { readFileSync } = require('node:fs');
+const { mkdtempSync, readFileSync, rmSync, writeFileSync } = require('node:fs');
+const { tmpdir } = require('node:os');
+const { join } = require('node:path');
 const { URL, URLSearchParams } = require('node:url');
 const { run, runSync, serverUrl } = require('./bridge');
 const { Triggers } = require('./triggers');
@@ -34,6 +36,7 @@ class Polyqueue {
   #headers = { 'Content-Type': 'application/json', Accept: 'application/json' };
   #timeout = process.env.POLYQUEUE_TIMEOUT || '10s';
   #resetTimeout;
+  #ociDirectory;
   #closed = false;
 
   constructor(options) {
@@ -66,23 +69,27 @@ class Polyqueue {
     return { endpoint, region, credentials: { accessKeyId, secretAccessKey } };
   }
 
+  get ociConfigFile() {
+    this.#ociDirectory ??= writeOciConfig(this.#callSync('GET', `accounts/${this.account}/oci-config`));
+    return join(this.#ociDirectory, 'config');
+  }
+
   queueUrl(name) {
-    return this.#address(name, 'url', 'SQS');
+    return this.#queue(name, 'url', 'SQS').url;
   }
 
   queueId(name) {
-    return this.#address(name, 'id', 'OCI');
+    return this.#queue(name, 'id', 'OCI').id;
   }
 
-  #address(name, key, api) {
-    const queues = this.#callSync('GET', `accounts/${this.account}`).queues.filter((queue) => queue[key]);
-    const found = queues.filter((queue) => queue.name === name).map((queue) => queue[key]);
-    if (found.length === 0) {
-      const names = queues.map((queue) => queue.name).join(', ');
-      throw new TypeError(`Account ${this.account} has no ${api} queue ${name}. Its ${api} queues are [${names}]`);
-    }
-    if (found.length > 1) throw new TypeError(`Account ${this.account} has several ${api} queues ${name}: [${found.join(', ')}]`);
-    return found[0];
+  consumerGroupId(queue, name) {
+    const { consumerGroups = [] } = this.#queue(queue, 'id', 'OCI');
+    return named(name, consumerGroups, `Queue ${queue}`, 'consumer group', 'id').id;
+  }
+
+  #queue(name, address, api) {
+    const queues = this.#callSync('GET', `accounts/${this.account}`).queues.filter((queue) => queue[address]);
+    return named(name, queues, `Account ${this.account}`, `${api} queue`, address);
   }
 
   async expect(source, ...rest) {
@@ -195,6 +202,7 @@ class Polyqueue {
   close() {
     if (this.#closed) return;
     triggersOf.get(this).closeListeners();
+    if (this.#ociDirectory) rmSync(this.#ociDirectory, { recursive: true, force: true });
     if (this.account === 'default') this.#resetSync();
     else this.#callSync('DELETE', `accounts/${this.account}`);
     this.#closed = true;
@@ -238,6 +246,24 @@ class Polyqueue {
       timeout: RESPONSE_MILLIS + (query.wait || body.wait ? LONGEST_WAIT_MILLIS : 0),
     };
   }
+}
+
+/** Writes an OCI configuration file and its key into a new temporary directory, and returns that directory. */
+function writeOciConfig({ profile, privateKey }) {
+  const directory = mkdtempSync(join(tmpdir(), 'polyqueue-oci-'));
+  const keyFile = join(directory, 'key.pem');
+  const entries = Object.entries({ ...profile, key_file: keyFile }).map(([name, value]) => `${name}=${value}\n`);
+  writeFileSync(keyFile, privateKey);
+  writeFileSync(join(directory, 'config'), `[DEFAULT]\n${entries.join('')}`);
+  return directory;
+}
+
+/** Returns the only queue or consumer group with a name. */
+function named(name, all, owner, kind, address) {
+  const found = all.filter((each) => each.name === name);
+  if (found.length === 0) throw new TypeError(`${owner} has no ${kind} ${name}. Its ${kind}s are [${all.map((each) => each.name).join(', ')}]`);
+  if (found.length > 1) throw new TypeError(`${owner} has several ${kind}s ${name}: [${found.map((each) => each[address]).join(', ')}]`);
+  return found[0];
 }
 
 /** Waits for the calls that an account has in progress, and returns the error of the first that fails. */

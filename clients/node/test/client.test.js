@@ -1,7 +1,11 @@
 const assert = require('node:assert/strict');
+const { existsSync } = require('node:fs');
 const path = require('node:path');
 const { test } = require('node:test');
+const MNSClient = require('@alicloud/mns');
 const { SQS } = require('@aws-sdk/client-sqs');
+const { ConfigFileAuthenticationDetailsProvider } = require('oci-common');
+const { QueueClient } = require('oci-queue');
 const { CheckFailed, createAccount } = require('..');
 
 function setUp(t) {
@@ -121,6 +125,32 @@ test('queues have addresses', (t) => {
 
   assert.match(account.queueId('billing'), /^ocid1\.queue\./);
   assert.throws(() => account.queueUrl('billing'), /no SQS queue billing.*orders-dead/);
+});
+
+test("Oracle's SDK reads a consumer group with the account's configuration file, which ends with the account", async (t) => {
+  const { account } = setUp(t);
+  const { ociConfigFile } = account;
+  const oci = new QueueClient({ authenticationDetailsProvider: new ConfigFileAuthenticationDetailsProvider(ociConfigFile) });
+  oci.endpoint = account.endpoint;
+  t.after(() => oci.close());
+  const queueId = account.queueId('billing');
+
+  await oci.putMessages({ queueId, putMessagesDetails: { messages: [{ content: 'lunch' }] } });
+  await oci.getMessages({ queueId, consumerGroupId: account.consumerGroupId('billing', 'audit') });
+
+  await account.expect('billing', 'received', { consumerGroup: 'audit', body: 'lunch' });
+  assert.throws(() => account.consumerGroupId('billing', 'adit'), /Queue billing has no consumer group adit.*audit/);
+  account.close();
+  assert.ok(!existsSync(path.dirname(ociConfigFile)));
+});
+
+test("Alibaba's SDK uses the account's credentials", async (t) => {
+  const { account } = setUp(t);
+  const { endpoint, accessKeyId, secretAccessKey } = account;
+
+  await new MNSClient(account.account, { endpoint, accessKeyId, accessKeySecret: secretAccessKey }).sendMessage('mails', { MessageBody: 'hi' });
+
+  await account.expect('mails', { body: 'hi' });
 });
 
 test('a server that is not there is named without its password', () => {

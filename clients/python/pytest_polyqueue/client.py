@@ -6,6 +6,7 @@ import decimal
 import http.client
 import json
 import os
+import tempfile
 import urllib.parse
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -86,6 +87,7 @@ class Polyqueue:
             raise ValueError(f'account is {account!r}, but can only be "default"')
         self._server = _Connection(url)
         self._triggers: list[Trigger] = []
+        self._oci_directory: tempfile.TemporaryDirectory[str] | None = None
         self._timeout = os.environ.get("POLYQUEUE_TIMEOUT") or "10s"
         self._reset_timeout = _first(reset_timeout, os.environ.get("POLYQUEUE_RESET_TIMEOUT") or "3s")
         body = {"queues": Path(queues).read_text(encoding="utf-8") if queues else None}
@@ -134,23 +136,33 @@ class Polyqueue:
             "aws_secret_access_key": self.secret_access_key,
         }
 
+    @property
+    def oci_config_file(self) -> str:
+        """The path of an OCI SDK configuration file: ``oci.config.from_file(polyqueue.oci_config_file)``.
+
+        Its DEFAULT profile has the tenancy and a generated key. The file is deleted with the account. Clients also need
+        the endpoint.
+        """
+        if not self._oci_directory:
+            self._oci_directory = _write_oci_config(self._server.call("GET", f"accounts/{self.account}/oci-config"))
+        return os.path.join(self._oci_directory.name, "config")
+
     def queue_url(self, name: str) -> str:
         """Returns the URL of an existing SQS queue."""
-        return self._address(name, "url", "SQS")
+        return str(self._queue(name, "url", "SQS")["url"])
 
     def queue_id(self, name: str) -> str:
         """Returns the OCID of an existing OCI queue."""
-        return self._address(name, "id", "OCI")
+        return str(self._queue(name, "id", "OCI")["id"])
 
-    def _address(self, name: str, key: str, api: str) -> str:
-        queues = [queue for queue in self._server.call("GET", f"accounts/{self.account}")["queues"] if queue.get(key)]
-        found: list[str] = [queue[key] for queue in queues if queue["name"] == name]
-        if not found:
-            names = ", ".join(queue["name"] for queue in queues)
-            raise ValueError(f"Account {self.account} has no {api} queue {name}. Its {api} queues are [{names}]")
-        if len(found) > 1:
-            raise ValueError(f"Account {self.account} has several {api} queues {name}: [{', '.join(found)}]")
-        return found[0]
+    def consumer_group_id(self, queue: str, name: str) -> str:
+        """Returns the OCID of an OCI queue's consumer group. Both are given by their display names."""
+        groups = self._queue(queue, "id", "OCI").get("consumerGroups", [])
+        return str(_named(name, groups, f"Queue {queue}", "consumer group", "id")["id"])
+
+    def _queue(self, name: str, address: str, api: str) -> Json:
+        queues = [queue for queue in self._server.call("GET", f"accounts/{self.account}")["queues"] if address in queue]
+        return _named(name, queues, f"Account {self.account}", f"{api} queue", address)
 
     # Checks
 
@@ -448,6 +460,8 @@ class Polyqueue:
         """Deletes the account, or resets the default accounts. The fixtures call this."""
         for trigger in self._triggers:
             trigger.stop()
+        if self._oci_directory:
+            self._oci_directory.cleanup()
         if self.account == "default":
             self._call("POST", "reset", wait="0s")
         else:
@@ -531,6 +545,26 @@ class _Connection:
         if status in (408, 409):
             raise CheckFailed(message)
         raise ValueError(message) if status == 400 else RuntimeError(f"Polyqueue responded with {status}: {message}")
+
+
+def _write_oci_config(contents: Json) -> "tempfile.TemporaryDirectory[str]":
+    directory = tempfile.TemporaryDirectory(prefix="polyqueue-oci-")
+    key_file = Path(directory.name, "key.pem")
+    key_file.write_text(contents["privateKey"])
+    entries = "".join(f"{name}={value}\n" for name, value in {**contents["profile"], "key_file": key_file}.items())
+    Path(directory.name, "config").write_text(f"[DEFAULT]\n{entries}")
+    return directory
+
+
+def _named(name: str, candidates: list[Json], owner: str, kind: str, address: str) -> Json:
+    """Returns the only queue or consumer group with a name."""
+    found = [each for each in candidates if each["name"] == name]
+    if not found:
+        names = ", ".join(each["name"] for each in candidates)
+        raise ValueError(f"{owner} has no {kind} {name}. Its {kind}s are [{names}]")
+    if len(found) > 1:
+        raise ValueError(f"{owner} has several {kind}s {name}: [{', '.join(each[address] for each in found)}]")
+    return found[0]
 
 
 def _event_query(

@@ -17,6 +17,8 @@ oci:
   compartmentId: shop
   queues:
     - displayName: billing
+      capabilities: [{type: CONSUMER_GROUPS}]
+      consumerGroups: [{displayName: audit}]
 mns:
   topics:
     - name: news

@@ -1,9 +1,13 @@
+import configparser
 import datetime
 import os
+from pathlib import Path
 
 import boto3
 import pytest
+import requests
 from botocore.exceptions import ClientError
+from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
 from pytest_polyqueue import CheckFailed, Polyqueue
 
@@ -114,6 +118,27 @@ def test_queues_have_addresses(account):
     assert account.account in account.tenancy_id
     with pytest.raises(ValueError, match="no SQS queue billing.*orders-dead"):
         account.queue_url("billing")
+
+
+def test_the_oci_configuration_file_selects_the_account_and_ends_with_it(queues_file):
+    """Oracle's SDK is not on conda-forge, so this uses the libraries that it is built on."""
+    with Polyqueue(os.environ["POLYQUEUE_URL"], queues=queues_file) as account:
+        file, config = Path(account.oci_config_file), configparser.ConfigParser()
+        config.read(file)
+        profile = config["DEFAULT"]
+        oci = requests.Session()
+        oci.trust_env = False
+        oci.headers["Authorization"] = 'Signature keyId="{tenancy}/{user}/{fingerprint}"'.format_map(profile)
+        messages = f"{account.endpoint}/20210201/queues/{account.queue_id('billing')}/messages"
+
+        oci.post(messages, json={"messages": [{"content": "lunch"}]})
+        oci.get(messages, params={"consumerGroupId": account.consumer_group_id("billing", "audit")})
+
+        account.expect("billing", "received", consumer_group="audit", body="lunch")
+        assert load_pem_private_key(Path(profile["key_file"]).read_bytes(), None).key_size == 2048
+        with pytest.raises(ValueError, match="Queue billing has no consumer group adit.*audit"):
+            account.consumer_group_id("billing", "adit")
+    assert not file.parent.exists()
 
 
 def test_a_server_that_is_not_there_is_named_without_its_password():

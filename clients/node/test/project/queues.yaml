@@ -7,6 +7,10 @@ oci:
   compartmentId: shop
   queues:
     - displayName: billing
+      capabilities: [{type: CONSUMER_GROUPS}]
+      consumerGroups: [{displayName: audit}]
 mns:
+  queues:
+    - name: mails
   topics:
     - name: news

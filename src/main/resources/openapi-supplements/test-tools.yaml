@@ -153,6 +153,9 @@ operations:
   getAccount:
     parameters: {account: {example: '100000000002'}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  getOciConfig:
+    parameters: {account: {example: '100000000002'}}
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   deleteAccount:
     parameters: {account: {example: '100000000002'}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}

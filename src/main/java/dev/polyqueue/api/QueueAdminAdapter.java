@@ -69,6 +69,11 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         return null;
     }
 
+    /** The names of the queue's consumer groups, keyed by the IDs that clients use; empty if it has none. */
+    public Map<String, String> consumerGroupNames(Queue queue) {
+        return Map.of();
+    }
+
     /** The queue's attributes as clients see them, keyed by their names in the API. */
     public abstract Map<String, String> attributes(Queue queue);
 

@@ -333,6 +333,25 @@ class JUnitClientIT {
     }
 
     @Test
+    void aConsumerGroupHasAnOcid() {
+        Polyqueue other = Polyqueue.createAccount(polyqueue.endpoint(), """
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - {displayName: bills, capabilities: [{type: CONSUMER_GROUPS}], consumerGroups: [{displayName: audit}]}
+                    - {displayName: plain}
+                """);
+
+        assertThat(other.consumerGroupId("bills", "audit")).startsWith("ocid1.queueconsumergroup.");
+        assertThat(other.consumerGroupId("bills", "Primary Consumer Group")).isEqualTo(other.queueId("bills"));
+        assertThatThrownBy(() -> other.consumerGroupId("bills", "adit"))
+                .hasMessage(
+                        "Queue bills has no consumer group adit. Its consumer groups are [Primary Consumer Group, audit]");
+        assertThatThrownBy(() -> other.consumerGroupId("plain", "audit")).hasMessageEndingWith("are []");
+        other.deleteAccount();
+    }
+
+    @Test
     void anEventSaysWhyASubscriptionWasSkipped() {
         try (SnsClient sns =
                 Sns.client(polyqueue.endpoint().toString(), polyqueue.accessKeyId(), "secret", polyqueue.region())) {

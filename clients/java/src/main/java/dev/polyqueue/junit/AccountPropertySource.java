@@ -1,5 +1,7 @@
 package dev.polyqueue.junit;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.PropertySource;
 
@@ -11,6 +13,7 @@ final class AccountPropertySource extends PropertySource<Polyqueue> {
 
     private static final String QUEUE_URL = "polyqueue.queue-url.";
     private static final String QUEUE_ID = "polyqueue.queue-id.";
+    private static final Pattern CONSUMER_GROUP_ID = Pattern.compile("polyqueue\\.consumer-group-id\\.(.+?)/(.+)");
 
     AccountPropertySource(Polyqueue account) {
         super("polyqueue", account);
@@ -24,6 +27,10 @@ final class AccountPropertySource extends PropertySource<Polyqueue> {
         }
         if (name.startsWith(QUEUE_ID)) {
             return account.queueId(name.substring(QUEUE_ID.length()));
+        }
+        Matcher group = CONSUMER_GROUP_ID.matcher(name);
+        if (group.matches()) {
+            return account.consumerGroupId(group.group(1), group.group(2));
         }
         return switch (name) {
             case "polyqueue.endpoint", "spring.cloud.aws.sqs.endpoint", "spring.cloud.aws.sns.endpoint" ->

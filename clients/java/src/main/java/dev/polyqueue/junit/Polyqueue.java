@@ -127,7 +127,7 @@ public final class Polyqueue {
      */
     public synchronized Path ociConfigFile() {
         if (ociConfig == null) {
-            ociConfig = OciConfig.write(tenancyId());
+            ociConfig = OciConfig.write(tools.get("accounts/" + account() + "/oci-config", Map.of()));
         }
         return ociConfig.file();
     }
@@ -138,7 +138,7 @@ public final class Polyqueue {
      * @throws IllegalArgumentException unless the account has exactly one SQS queue with this name
      */
     public String queueUrl(String name) {
-        return queue("SQS", name, "url");
+        return queue("SQS", name, "url").getString("url");
     }
 
     /**
@@ -147,33 +147,44 @@ public final class Polyqueue {
      * @throws IllegalArgumentException unless the account has exactly one OCI queue with this display name
      */
     public String queueId(String name) {
-        return queue("OCI", name, "id");
+        return queue("OCI", name, "id").getString("id");
     }
 
-    private String queue(String api, String name, String field) {
+    /**
+     * The OCID of a consumer group of an OCI queue.
+     *
+     * @throws IllegalArgumentException unless exactly one queue and one of its groups have these display names
+     */
+    public String consumerGroupId(String queue, String name) {
+        JsonObject found = queue("OCI", queue, "id");
+        List<JsonObject> groups =
+                found.has("consumerGroups") ? list(found, "consumerGroups", group -> group) : List.of();
+        return named(name, groups, "Queue " + queue, "consumer group", "id").getString("id");
+    }
+
+    private JsonObject queue(String api, String name, String address) {
         List<JsonObject> queues = list(tools.get("accounts/" + account(), Map.of()), "queues", queue -> queue).stream()
-                .filter(queue -> queue.isString(field))
+                .filter(queue -> queue.isString(address))
                 .toList();
-        List<String> found = queues.stream()
-                .filter(queue -> name.equals(queue.getString("name")))
-                .map(queue -> queue.getString(field))
-                .toList();
+        return named(name, queues, "Account " + account(), api + " queue", address);
+    }
+
+    private static JsonObject named(String name, List<JsonObject> all, String owner, String kind, String address) {
+        List<JsonObject> found =
+                all.stream().filter(each -> name.equals(each.getString("name"))).toList();
         if (found.isEmpty()) {
-            throw new IllegalArgumentException("Account %s has no %s queue %s. Its %s queues are %s"
-                    .formatted(
-                            account(),
-                            api,
-                            name,
-                            api,
-                            queues.stream()
-                                    .map(queue -> queue.getString("name"))
-                                    .toList()));
+            throw new IllegalArgumentException(
+                    "%s has no %s %s. Its %ss are %s".formatted(owner, kind, name, kind, values(all, "name")));
         }
         if (found.size() > 1) {
             throw new IllegalArgumentException(
-                    "Account %s has several %s queues %s: %s".formatted(account(), api, name, found));
+                    "%s has several %ss %s: %s".formatted(owner, kind, name, values(found, address)));
         }
         return found.get(0);
+    }
+
+    private static List<String> values(List<JsonObject> objects, String field) {
+        return objects.stream().map(each -> each.getString(field)).toList();
     }
 
     /**

@@ -17,6 +17,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -55,6 +57,9 @@ class AccountsController {
     private final ApiNames apis;
     private final UnusedAccounts unused;
     private final Executor executor;
+
+    /** Generating a key is slow, so all accounts share one. */
+    private final SingletonSupplier<OciSigningKey> ociKey = SingletonSupplier.of(OciSigningKey::generate);
 
     /** @param accountExecutor runs the blocking database calls */
     AccountsController(
@@ -96,13 +101,31 @@ class AccountsController {
      * @param api {@code SQS}, {@code OCI} or {@code MNS}
      * @param url only for SQS
      * @param id the OCID, only for OCI Queue
+     * @param consumerGroups only for an OCI queue that has consumer groups
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record AccountQueue(
             String api,
             String name,
             @Nullable String url,
-            @Nullable String id) {}
+            @Nullable String id,
+            @Nullable List<AccountConsumerGroup> consumerGroups) {}
+
+    /**
+     * A consumer group of an OCI queue.
+     *
+     * @param name the display name
+     * @param id the OCID; the primary group has its queue's
+     */
+    record AccountConsumerGroup(String name, String id) {}
+
+    /**
+     * What a client needs to write an OCI configuration file.
+     *
+     * @param profile the entries of the file's {@code DEFAULT} profile, except for {@code key_file}
+     * @param privateKey the contents of the key file, in PEM format
+     */
+    record OciConfig(Map<String, String> profile, String privateKey) {}
 
     /** @param inFlight the number of messages still in flight when the wait ended. They were removed too */
     record Reset(long inFlight) {}
@@ -147,6 +170,29 @@ class AccountsController {
     }
 
     /**
+     * Returns an OCI configuration that selects an account. OCI's SDKs need a private key to sign requests. This one is
+     * generated, and grants no access to a server that has keys.
+     *
+     * @param account {@code default} for the default accounts of all APIs, or 12 digits
+     */
+    @GetMapping("/accounts/{account}/oci-config")
+    OciConfig getOciConfig(@PathVariable String account) {
+        String tenancy = Tenancies.named(accessKey(named(account)));
+        OciSigningKey key = ociKey.obtain();
+        return new OciConfig(
+                Map.of(
+                        "tenancy",
+                        tenancy,
+                        "user",
+                        "ocid1.user.oc1.." + ANY,
+                        "region",
+                        apis.of(Provider.OCI).defaultRegion(),
+                        "fingerprint",
+                        key.fingerprint()),
+                key.pem());
+    }
+
+    /**
      * Deletes everything in an account. Deletes all queues, topics, tasks, faults and snapshots, and returns the clock
      * to real time. Waiting receives fail. Queues that the server created in this account at startup are created again.
      *
@@ -184,7 +230,7 @@ class AccountsController {
     }
 
     private AccountView view(TestAccounts accounts, ApiRequest request) {
-        String key = accounts.isDefault() ? ANY : accounts.name();
+        String key = accessKey(accounts);
         List<Queue> existing = accounts.names().stream()
                 .flatMap(account -> queues.ofAccount(account).stream())
                 .sorted(Comparator.comparingLong(Queue::id))
@@ -194,9 +240,21 @@ class AccountsController {
                         queue.key().provider().queueApi().name(),
                         apis.queueName(queue),
                         apis.of(queue).queueUrl(queue, request),
-                        apis.of(queue).queueId(queue)))
+                        apis.of(queue).queueId(queue),
+                        consumerGroups(queue)))
                 .toList();
         return new AccountView(accounts.name(), region(existing), key, ANY, Tenancies.named(key), all);
+    }
+
+    private static String accessKey(TestAccounts accounts) {
+        return accounts.isDefault() ? ANY : accounts.name();
+    }
+
+    private @Nullable List<AccountConsumerGroup> consumerGroups(Queue queue) {
+        List<AccountConsumerGroup> groups = apis.of(queue).consumerGroupNames(queue).entrySet().stream()
+                .map(group -> new AccountConsumerGroup(group.getValue(), group.getKey()))
+                .toList();
+        return groups.isEmpty() ? null : groups;
     }
 
     private String region(List<Queue> existing) {

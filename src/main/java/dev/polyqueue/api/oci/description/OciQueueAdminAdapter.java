@@ -86,6 +86,14 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
         return new OciQueue(queue).id();
     }
 
+    /** Leaves out the groups that are being deleted. */
+    @Override
+    public Map<String, String> consumerGroupNames(Queue queue) {
+        Map<String, String> names = new LinkedHashMap<>();
+        new OciQueue(queue).consumerGroups(Long.MAX_VALUE).forEach(group -> names.put(group.id(), group.displayName()));
+        return names;
+    }
+
     @Override
     public Map<String, String> attributes(Queue queue) {
         var view = dev.polyqueue.api.oci.queue.Queue.of(new OciQueue(queue), "", queue.modifiedAt());
