@@ -139,7 +139,7 @@ paths:
           - "null"
       - name: sort
         in: query
-        description: "`name`; `worst` for dead letters, then blocked message groups, then the age of the oldest message, then the backlog; `oldest`; or the highest count of `visible`, `inFlight` or `delayed` first"
+        description: "`name`; `worst` for dead letters, then dropped messages, then blocked message groups, then the age of the oldest message, then the backlog; `oldest`; or the highest count of `visible`, `inFlight` or `delayed` first"
         required: false
         schema:
           type: string
@@ -2625,7 +2625,7 @@ paths:
       description: |-
         Needs the test tools. Includes entries from before an account was reset or deleted.
 
-        `show` is `all`, `events`, `requests`, `problems`, or `departures` for the events with which a message has left a queue or was published. `queue` is the name of a queue or a topic. `search` is a message ID, or a text in the decoded body, the action or the error. `api`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>` select too, and `field=customer.id,total` returns the values of up to 10 fields.
+        `show` is `all`, `events`, `requests`, `problems`, or `departures` for the events with which a message has left a queue or was published. `queue` is the name of a queue or a topic. `search` is a message ID, or a text in the decoded body, the action or the error. `api`, `type`, `region`, `consumerGroup`, `messageGroup`, `body.<path>` and `attribute.<name>` select too, and `field=customer.id,total` returns the values of up to 10 fields.
       operationId: listTail
       parameters:
       - name: account
@@ -2906,6 +2906,9 @@ components:
       properties:
         name:
           type: string
+        id:
+          type: string
+          description: "The ID by which clients address it, in OCI its OCID; absent for a dead-letter group and in other APIs"
         displayName:
           type: string
           description: The name that its owner chose; absent if the API has no display names
@@ -2921,6 +2924,14 @@ components:
           type: integer
           format: int32
           description: Absent if the queue's value applies
+        matched:
+          type: integer
+          format: int64
+          description: "How many sent messages it got, on this server since it started; absent if it has no ID"
+        skipped:
+          type: integer
+          format: int64
+          description: "How many it did not get, because of its filter or because it was disabled; absent if it has no ID"
         visible:
           type: integer
           format: int64
@@ -2988,7 +2999,7 @@ components:
       - oldest
     DeliveryCounts:
       type: object
-      description: The outcomes of a subscription's messages on this server since it started.
+      description: The outcomes of a subscription's or consumer group's messages on this server since it started.
       properties:
         delivered:
           type: integer
@@ -3200,7 +3211,7 @@ components:
           description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), or why a message was deleted without an invocation"
+          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), why no consumer group got a `dropped` message, why enabled groups skipped a `sent` one, or why a message was deleted without an invocation"
       required:
       - account
       - api
@@ -3285,6 +3296,21 @@ components:
       - selected
       - selects
       - tried
+    GroupOutcome:
+      type: object
+      description: Whether a consumer group got the message.
+      properties:
+        name:
+          type: string
+          description: Selects the group in requests
+        displayName:
+          type: string
+        reason:
+          type: string
+          description: Why it did not get the message; absent if it did
+      required:
+      - displayName
+      - name
     Imported:
       type: object
       description: The result of an import.
@@ -3722,6 +3748,10 @@ components:
           type: integer
           format: int64
           description: How many messages were sent to it since this server started
+        dropped:
+          type: integer
+          format: int64
+          description: "How many of those went to no consumer group, and are lost"
         received:
           type: integer
           format: int64
@@ -3817,6 +3847,7 @@ components:
       - created
       - delay
       - deleted
+      - dropped
       - fifo
       - groups
       - key
@@ -3904,6 +3935,10 @@ components:
           type: integer
           format: int64
           description: How many messages were sent to it since this server started
+        dropped:
+          type: integer
+          format: int64
+          description: "How many of those went to no consumer group, and are lost"
         received:
           type: integer
           format: int64
@@ -3924,6 +3959,7 @@ components:
       - api
       - consumerGroupCount
       - deleted
+      - dropped
       - fifo
       - key
       - name
@@ -3984,6 +4020,11 @@ components:
         problem:
           type: string
           description: Why it was not stored; absent if it was
+        consumerGroups:
+          type: array
+          description: "Which groups got it; absent if the queue has only one, which did"
+          items:
+            $ref: "#/components/schemas/GroupOutcome"
         queue:
           type: string
           description: The key of the queue that the new message was sent to
@@ -4101,7 +4142,7 @@ components:
           description: Identifies the queue in its account
         group:
           type: string
-          description: Selects the consumer group or dead-letter group in requests; absent if it is the primary one
+          description: Selects the consumer group or dead-letter group in requests; absent if the API has no groups
         consumerGroup:
           type: string
           description: "The display name of the consumer group, or for a dead letter, of the group that it came from; absent if the queue has only one"
@@ -4197,6 +4238,11 @@ components:
         problem:
           type: string
           description: Why it was not stored; absent if it was
+        consumerGroups:
+          type: array
+          description: "Which groups got it; absent if the queue has only one, which did"
+          items:
+            $ref: "#/components/schemas/GroupOutcome"
       required:
       - id
       - stored
@@ -4538,6 +4584,10 @@ components:
           type: object
           additionalProperties:
             type: string
+        unmatched:
+          type: integer
+          format: int64
+          description: "How many messages all of its subscriptions have skipped, on this server since it started"
         subscriptions:
           type: array
           items:
@@ -4554,6 +4604,7 @@ components:
       - region
       - subscriptions
       - tags
+      - unmatched
     TopicList:
       type: object
       properties:
@@ -4603,6 +4654,10 @@ components:
           type: integer
           format: int64
           description: How many messages have not yet been delivered to every subscription
+        unmatched:
+          type: integer
+          format: int64
+          description: "How many messages all of its subscriptions have skipped, on this server since it started"
         failing:
           type: array
           description: The labels of the subscriptions whose latest push from this server failed
@@ -4615,6 +4670,7 @@ components:
       - name
       - region
       - subscriptions
+      - unmatched
       - waiting
     TransactionView:
       type: object

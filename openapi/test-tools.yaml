@@ -1149,7 +1149,7 @@ paths:
       tags:
       - Events
       summary: Lists the warnings about an account
-      description: "They concern what has happened since the last reset, such as a delivery that AWS would refuse. Each is listed once. After ten, a last line says that there are more."
+      description: "They concern what has happened since the last reset, such as a delivery that AWS would refuse, or a message that no consumer group or subscription got. Each is listed once. After ten, a last line says that there are more."
       operationId: listWarnings
       parameters:
       - name: account
@@ -1383,7 +1383,7 @@ components:
           description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), or why a message was deleted without an invocation"
+          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), why no consumer group got a `dropped` message, why enabled groups skipped a `sent` one, or why a message was deleted without an invocation"
       required:
       - account
       - api
@@ -1874,7 +1874,7 @@ components:
       properties:
         warnings:
           type: array
-          description: "One line of text for each, oldest first"
+          description: One line of text for each
           items:
             type: string
       required:

@@ -268,7 +268,7 @@ export interface QueueEvent {
   /** The address of the client that received the message. */
   client?: string;
   deadLetterQueue?: string;
-  /** Why a subscription did not get the message, an invocation failed, or a trigger's filter deleted the message. */
+  /** Why a consumer group or subscription did not get the message, an invocation failed, or a trigger's filter deleted the message. */
   reason?: string;
 }
 

@@ -112,7 +112,7 @@ export class CausesScreen extends Component {
 
   action(action, filters) {
     const { api, changed, clock } = this.props;
-    return button({ type: 'button', onClick: () => actOnAll(api, action, criteria(filters, clock.now()), described(filters), () => changed()) }, actionName(action));
+    return button({ type: 'button', onClick: () => actOnAll(api, action, criteria(filters, clock.now()), described(filters, this.props.route.queue.api), () => changed()) }, actionName(action));
   }
 }
 

@@ -1,4 +1,5 @@
-const SERVER = new URL('..', location.origin + location.pathname).href.replace(/\/$/, '');
+/** The server's URL, without a trailing slash. */
+export const SERVER = new URL('..', location.origin + location.pathname).href.replace(/\/$/, '');
 
 /**
  * Returns the identifier by which clients address a queue.
@@ -7,6 +8,16 @@ const SERVER = new URL('..', location.origin + location.pathname).href.replace(/
  */
 export function queueAddress({ api, account, key, attributes }) {
   return api === 'OCI' ? { kind: 'OCID', text: attributes.id } : { kind: 'URL', text: `${SERVER}/${api === 'SQS' ? account : 'queues'}/${key}` };
+}
+
+/**
+ * A shell command that posts to OCI Queue.
+ *
+ * @param {string} path below that of the queues
+ * @param {object} body must contain no single quote
+ */
+export function ociCommand(path, body) {
+  return `curl ${SERVER}/20210201/queues${path} -H 'Content-Type: application/json' -d '${JSON.stringify(body)}'`;
 }
 
 /**

@@ -1,12 +1,12 @@
 import { Component, createRef } from './preact.module.js';
 import { QueueApi } from './api.js';
 import { content, decoded, encoded } from './body.js';
-import { tags } from './elements.js';
+import { mark, tags } from './elements.js';
 import { size } from './format.js';
 import { indented } from './json.js';
 import { address, IMPORT } from './route.js';
 
-const { a, article, button, div, fieldset, form, h2, header, input, label, legend, option, p, select, small, span, textarea } = tags;
+const { a, article, button, div, fieldset, form, h2, header, input, label, legend, li, ol, option, p, select, small, span, textarea } = tags;
 
 /** The optional message fields besides body and attributes, by their names in requests. */
 const FIELDS = {
@@ -23,7 +23,7 @@ const ORIGINALS = {
 
 /**
  * @typedef {{ body: string, attributes: Schemas['Attribute'][], isEncoded: boolean, deduplicationId: string, original?: Message,
- *   toSource?: boolean, replaces?: boolean, isReplaced?: boolean, sending?: boolean, problem?: string,
+ *   toSource?: boolean, replaces?: boolean, isReplaced?: boolean, sending?: boolean, problem?: string, outcomes?: Schemas['GroupOutcome'][],
  *   sent?: Schemas['SendResult'] & { original?: string, source: Queue } }} ComposeState
  */
 
@@ -91,7 +91,7 @@ export class ComposePanel extends Component {
 
   send = async event => {
     event.preventDefault();
-    this.setState({ sending: true, sent: undefined, problem: undefined });
+    this.setState({ sending: true, sent: undefined, problem: undefined, outcomes: undefined });
     const { api, queue, route: { filters }, changed } = this.props;
     const { original, toSource, replaces } = this.state;
     try {
@@ -100,7 +100,8 @@ export class ComposePanel extends Component {
       const sent = replaces
         ? await api.request('POST', `/messages/${original.key}/replace`, { group: filters.group, toSource }, this.message())
         : await new QueueApi(source).request('POST', '/messages', {}, this.message());
-      this.setState({ sending: false, ...(sent.stored ? { sent: { ...sent, source }, ...this.ids(original) } : { problem: sent.problem }) });
+      this.setState({ sending: false, outcomes: sent.consumerGroups,
+        ...(sent.stored ? { sent: { ...sent, source }, ...this.ids(original) } : { problem: sent.problem }) });
       if (sent.original === 'deleted') {
         this.setState({ replaces: false, isReplaced: true });
       }
@@ -119,7 +120,7 @@ export class ComposePanel extends Component {
 
   render() {
     const { queue, route } = this.props;
-    const { body, isEncoded, sending, sent, problem } = this.state;
+    const { body, isEncoded, sending, sent, problem, outcomes } = this.state;
     const { from, ...filters } = route.filters;
     const title = from ? 'Edit and send again' : 'Send a message';
     return article({ class: 'message', tabindex: -1, 'aria-label': title },
@@ -141,7 +142,9 @@ export class ComposePanel extends Component {
         p({ class: 'actions' },
           button({ type: 'submit', class: 'main', disabled: sending || from && sent, title: 'Ctrl + Enter' }, 'Send'),
           sent && span({ role: 'status' }, `Sent${sent.source === queue ? '' : ` to ${sent.source.key}`}. ${ORIGINALS[sent.original] ?? ''} `,
-            sent.key && a({ href: address({ queue: sent.source, message: sent.key }) }, 'Show it')))));
+            sent.key && a({ href: address({ queue: sent.source, message: sent.key, filters: { group: outcomes?.find(({ reason }) => !reason)?.name } }) },
+              'Show it')))),
+      div({ role: 'status' }, outcomes && ol({ class: 'life outcomes', 'aria-label': 'Consumer groups' }, outcomes.map(outcome))));
   }
 
   /** Lets the user choose the destination of an edited message, and whether to delete the original. */
@@ -165,6 +168,16 @@ export class ComposePanel extends Component {
       input({ type, min: type === 'number' ? 0 : undefined, value: this.state[name] ?? '', placeholder: usual[name], spellcheck: false, autocomplete: 'off',
         onInput: event => this.change({ [name]: event.target.value }) }));
   }
+}
+
+/**
+ * Shows whether a consumer group got the message, and if not, why.
+ *
+ * @param {Schemas['GroupOutcome']} group
+ */
+function outcome({ name, displayName, reason }) {
+  const [label, state] = reason ? ['Skipped', 'gone'] : ['Matched', 'done'];
+  return li({ key: name }, span({ class: `happening ${state}` }, mark(state), label), div(displayName, reason && div({ class: 'note' }, reason)));
 }
 
 /** The fields for the attributes of a message. `change` gets an object with the new `attributes`. */

@@ -4,6 +4,7 @@ import { mark, SearchField, tags } from './elements.js';
 import { count, rate, Rates } from './format.js';
 import { components, layout, loadLayout } from './layout.js';
 import { address, filter } from './route.js';
+import { sharedStateNames, stateNames } from './states.js';
 
 const { a, defs, div, h1, h2, li, marker, p, path, section, small, span, svg, ul } = tags;
 
@@ -102,7 +103,7 @@ export class DiagramScreen extends Component {
         connected.length > 0 && h2('Not connected'),
         ul(single.map(node => li({ key: node.id }, this.node(node), showsOwner && small(owner(node)))))),
       p({ class: 'legend' },
-        span(mark('visible'), 'Visible'), span(mark('inFlight'), 'In flight'), span(mark('delayed'), 'Delayed'), span(mark('dead'), 'Dead letters'),
+        ['visible', 'inFlight', 'delayed'].map(state => span(mark(state), sharedStateNames(nodes)[state])), span(mark('dead'), 'Dead letters'),
         span({ class: 'wide' }, 'Arrow keys move between nodes, Enter opens one')));
   }
 
@@ -143,7 +144,7 @@ export class DiagramScreen extends Component {
    */
   node(node, failure, targets = []) {
     const [kind, icon] = KINDS[node.kind];
-    const isAlarming = failure || node.kind === 'deadLetterQueue' && total(node) > 0;
+    const isAlarming = failure || node.queue?.dropped > 0 || node.kind === 'deadLetterQueue' && total(node) > 0;
     return a({ class: `node ${node.kind} ${isAlarming ? 'alarming' : ''} ${node.enabled === false ? 'disabled' : ''}`, href: link(node), title: node.name },
       span({ class: 'kind' },
         svg({ viewBox: '0 0 16 16', width: 14, height: 14, 'aria-hidden': 'true' }, path({ d: icon })),
@@ -168,13 +169,16 @@ export class DiagramScreen extends Component {
     const { visible, inFlight, delayed } = node.queue ?? node.counts ?? {};
     const counted = (state, name, value) => span({ class: `${state} ${value ? '' : 'zero'}`, title: name },
       mark(state), count(value), span({ class: 'unseen' }, ` ${name},`));
+    const names = stateNames(node.api);
+    const dropped = node.queue?.dropped;
     const blocked = node.queue?.blockedMessageGroups;
     const speed = node.queue ? this.rates.of(node.id) : 0;
     return node.kind === 'deadLetterQueue' ? counted('dead', 'dead letters', total(node)) : [
-      counted('visible', 'visible', visible),
-      counted('inFlight', 'in flight', inFlight),
+      counted('visible', names.visible.toLowerCase(), visible),
+      counted('inFlight', names.inFlight.toLowerCase(), inFlight),
       delayed > 0 && counted('delayed', 'delayed', delayed),
-      blocked > 0 ? span({ class: 'aside blocked', title: 'Blocked message groups' }, `${count(blocked)} blocked`)
+      dropped > 0 ? span({ class: 'aside alarm', title: 'Messages that no consumer group selected' }, `${count(dropped)} dropped`)
+        : blocked > 0 ? span({ class: 'aside blocked', title: 'Blocked message groups' }, `${count(blocked)} blocked`)
         : node.queue?.consumerGroupCount > 1 ? span({ class: 'aside', title: 'The counts add up the copies in all consumer groups' }, `in ${node.queue.consumerGroupCount} groups`)
         : speed > 0 ? span({ class: 'aside', title: 'Sent per second on this server' }, `${rate(speed)}/s`)
         : node.queue?.sent > 0 && span({ class: 'aside', title: 'Since the start of this server' }, `${count(node.queue.sent)} sent`),

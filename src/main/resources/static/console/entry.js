@@ -70,7 +70,7 @@ export class EntryPanel extends Component {
         ['Topic', topic && a({ href: address({ topic: { api, account, region, name: topic } }) }, topic)],
         ['Subscription', event.subscription],
         ['Endpoint', event.endpoint],
-        ['Reason', event.reason && span({ class: 'alarm' }, event.reason)],
+        ['Reason', event.reason && span({ class: event.type === 'sent' ? '' : 'alarm' }, event.reason)],
         ['Consumer group', event.consumerGroup ?? event.consumerGroups?.join(', ')],
         ['Message group', message?.messageGroup],
         ['Moved to', event.deadLetterQueue],

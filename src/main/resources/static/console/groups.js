@@ -3,7 +3,7 @@ import { server } from './api.js';
 import { AttributesForm, TagRows } from './attributes-form.js';
 import { preview } from './body.js';
 import { ask } from './dialog.js';
-import { mark, tags, unseenHead } from './elements.js';
+import { copyButton, mark, tags, unseenHead } from './elements.js';
 import { count } from './format.js';
 import { address } from './route.js';
 import { format } from './schema.js';
@@ -11,6 +11,8 @@ import { format } from './schema.js';
 const { a, button, code, div, h2, li, p, section, small, span, table, tbody, td, th, thead, tr, ul } = tags;
 
 const ATTRIBUTES = ['displayName', 'filter', 'isEnabled', 'deadLetterQueueDeliveryCount'];
+/** The end of an OCID tells groups apart. */
+const OCID_CHARACTERS = 6;
 const OF_PRIMARY = ['displayName', 'isEnabled'];
 
 /**
@@ -82,22 +84,28 @@ export class ConsumerGroups extends Component {
 
   list(groups) {
     const { queue } = this.props;
-    return table(
-      thead(tr(th('Name'), th('Filter'), th({ class: 'number' }, 'Visible'), th({ class: 'number wide' }, 'In flight'), th({ class: 'number' }, 'Dead letters'), unseenHead('Actions'))),
+    return [table({ class: 'groups' },
+      thead(tr(th('Name'), th('Filter'), ['Matched', 'Skipped'].map(name => th({ class: 'number wide' }, name)),
+        th({ class: 'number' }, 'Visible'), th({ class: 'number wide' }, 'In flight'), th({ class: 'number' }, 'Dead letters'), unseenHead('Actions'))),
       tbody(groups.map(group => {
         const dead = queue.groups.find(other => other.deadLettersOf === group.name);
         const messages = filters => address({ queue, filters });
         return tr({ key: group.name },
-          td({ class: 'name' }, a({ class: 'row', href: messages({ group: group.name === 'primary' ? '' : group.name }) }, groupName(group, queue)),
-            !group.enabled && span({ class: 'tag' }, 'Disabled')),
+          td({ class: 'name' }, a({ class: 'row', href: messages({ group: group.name }) }, groupName(group, queue)),
+            !group.enabled && span({ class: 'tag' }, 'Disabled'),
+            div(small({ class: 'address' }, code(`OCID …${group.id.slice(-OCID_CHARACTERS)}`),
+              copyButton(group.id, `Copy the OCID of ${groupName(group, queue)}`))),
+            div({ class: 'narrow' }, div(small(`${count(group.matched)} matched`)), div(small(`${count(group.skipped)} skipped`)))),
           td(group.filter ? code(group.filter) : small('All messages')),
+          [group.matched, group.skipped].map(value => td({ class: `number wide ${value ? '' : 'zero'}` }, count(value))),
           td({ class: 'number' }, count(group.visible)),
           td({ class: 'number wide' }, count(group.inFlight)),
           td({ class: 'number' }, dead?.visible > 0 ? a({ class: 'alarm above', href: messages({ group: dead.name }) }, mark('dead'), count(dead.visible)) : count(dead?.visible ?? 0)),
           td({ class: 'number commands' }, !server.readOnly && [
             button({ type: 'button', class: 'quiet above', onClick: () => this.setState({ edited: group }) }, 'Edit'),
             group.name !== 'primary' && button({ type: 'button', class: 'quiet above', onClick: () => this.remove(group) }, 'Delete')]));
-      })));
+      }))),
+    p({ class: 'note' }, 'Matched and skipped messages are counted on this server since it started. A disabled group skips all messages.')];
   }
 
   form(group, properties) {

@@ -3,18 +3,20 @@ import { Live, server } from './api.js';
 import { preview } from './body.js';
 import { act, actionName, actOnAll, redriveQuestion } from './bulk.js';
 import { columnCells, columnHeads, columnsOf } from './columns.js';
-import { queueAddress } from './command.js';
+import { ociCommand, queueAddress } from './command.js';
 import { copyable, named, tags, when } from './elements.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
 import { PassedThrough } from './passed.js';
 import { address, NEW } from './route.js';
 import { criteria, described, isSearch, searchedText, SearchForm } from './search.js';
-import { STATE_NAMES } from './states.js';
+import { stateNames } from './states.js';
 import { excerpt } from './text.js';
 
 const { a, button, div, h2, input, label, p, section, span, table, tbody, td, th, thead, tr } = tags;
 
+/** A request without a signature reaches only this account. */
+const OCI_DEFAULT_ACCOUNT = 'oc1';
 const PAGE = 50;
 /** The maximum number of messages that the server sorts by send time. */
 const MAX_SORTED = 10_000;
@@ -246,7 +248,7 @@ export class MessageList extends Component {
     return tr({ key: id, class: `${isOpen ? 'open' : ''} ${isChosen ? 'chosen' : ''} ${state}` },
       td({ class: 'choice' }, label(input({ type: 'checkbox', 'aria-label': `Select message ${id}`, checked: isChosen, tabindex,
         disabled: state === 'gone', onClick: event => this.choose(message, event) }))),
-      td({ class: 'state' }, named(state, STATE_NAMES[state]), (state === 'inFlight' || state === 'delayed') && when(visibleAt, clock.until(visibleAt))),
+      td({ class: 'state' }, named(state, stateNames(queue.api)[state]), (state === 'inFlight' || state === 'delayed') && when(visibleAt, clock.until(visibleAt))),
       columnCells(columns, path => fields?.[path], searched),
       td({ class: 'body', dir: 'auto' },
         a({ class: 'row', href: address({ queue, message: key, filters }), 'aria-current': isOpen ? 'true' : undefined, tabindex, onClick: focusPanel },
@@ -266,7 +268,7 @@ export class MessageList extends Component {
     const action = (name, isPossible = true) =>
       !server.readOnly && isPossible && button({ type: 'button', class: name === 'delete' ? 'danger' : '', onClick: () => this.act(name) }, actionName(name));
     return div({ class: 'selection', role: 'group', 'aria-label': 'Selected messages' },
-      span({ role: 'status' }, isAll ? `All${described(filters) || ' messages'}` : `${count(chosen.size)} selected`),
+      span({ role: 'status' }, isAll ? `All${described(filters, queue.api) || ' messages'}` : `${count(chosen.size)} selected`),
       !isAll && !done && chosen.size === messages.length
         && button({ type: 'button', class: 'quiet', onClick: () => this.setState({ isAll: true }) }, this.isSearch() || filters.state ? 'Select all that match' : 'Select all'),
       action('redrive', isDead), action('release', isHidden), action('delete'),
@@ -285,7 +287,7 @@ export class MessageList extends Component {
   act(action) {
     const { api, queue, route: { filters }, changed } = this.props;
     if (this.state.isAll) {
-      actOnAll(api, action, { ...criteria(filters, this.props.clock.now()), order: '' }, described(filters), () => {
+      actOnAll(api, action, { ...criteria(filters, this.props.clock.now()), order: '' }, described(filters, queue.api), () => {
         this.chooseNone();
         changed();
       });
@@ -321,12 +323,16 @@ export class MessageList extends Component {
     if (queue.sources.length > 0 || group.deadLettersOf) {
       return div({ class: 'empty' }, h2('No dead letters'), p('Messages appear here after they were received too often.'));
     }
+    if (!group.enabled) {
+      return div({ class: 'empty' }, h2('No messages'), p('This consumer group is disabled, so it gets no new messages.'));
+    }
     const url = queueAddress(queue).text;
     const commands = {
       SQS: `curl '${url}?Action=SendMessage&MessageBody=Hello${queue.fifo
         ? '&MessageGroupId=a&MessageDeduplicationId=1' : ''}'`,
       MNS: `curl ${url}/messages -H 'x-mns-version: 2015-06-06' -H 'Content-Type: text/xml' `
         + `-d '<Message><MessageBody>Hello</MessageBody>${queue.fifo ? '<MessageGroupId>a</MessageGroupId>' : ''}</Message>'`,
+      OCI: queue.account === OCI_DEFAULT_ACCOUNT && ociCommand(`/${url}/messages`, { messages: [{ content: 'Hello' }] }),
     };
     const form = !server.readOnly && a({ href: address({ queue, message: NEW }) }, 'Send one');
     return div({ class: 'empty' },

@@ -5,7 +5,7 @@ import { act } from './bulk.js';
 import { named, SearchField, tags, unseenHead, when } from './elements.js';
 import { count } from './format.js';
 import { address, filter } from './route.js';
-import { STATE_NAMES } from './states.js';
+import { stateNames } from './states.js';
 
 const { a, button, div, form, h2, input, label, option, p, section, select, small, span, table, tbody, td, th, thead, tr } = tags;
 
@@ -88,7 +88,7 @@ export class MessageGroupsScreen extends Component {
     return tr({ key: name, class: state },
       td({ class: 'name', dir: 'auto' }, a({ class: 'row', href: address({ queue, filters: { messageGroup: name } }) }, name)),
       td({ class: 'number' }, messages >= MAX_COUNTED ? `${count(MAX_COUNTED)}+` : count(messages)),
-      td({ class: 'state' }, named(state, STATE_NAMES[state]), isBlocked && when(visibleAt, `${clock.until(visibleAt)} left`),
+      td({ class: 'state' }, named(state, stateNames(queue.api)[state]), isBlocked && when(visibleAt, `${clock.until(visibleAt)} left`),
         holder && small(` with ${holder}`)),
       td({ class: 'wide body', dir: 'auto' }, decodedBody ?? preview(body)),
       td({ class: 'number wide' }, receiveCount > 0 && `×${count(receiveCount)}`),

@@ -8,7 +8,7 @@ import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
 import { address, NEW } from './route.js';
 import { searchedText } from './search.js';
-import { STATE_NAMES } from './states.js';
+import { stateNames } from './states.js';
 
 const { a, article, button, dd, div, dl, dt, h2, header, li, ol, p, pre, section, small, span } = tags;
 
@@ -67,7 +67,7 @@ export class MessagePanel extends Component {
     const holder = state === 'inFlight' && message.history?.findLast(event => event.client)?.client;
     return article({ class: 'message', tabindex: -1, 'aria-label': 'Message' },
       header(
-        h2(mark(state), STATE_NAMES[state], isHidden && span({ class: 'note' }, when(visibleAt, clock.left(visibleAt))),
+        h2(mark(state), stateNames(route.queue.api)[state], isHidden && span({ class: 'note' }, when(visibleAt, clock.left(visibleAt))),
           holder && span({ class: 'note' }, 'Received by ', holder)),
         close),
       message.body !== undefined && [
@@ -161,7 +161,7 @@ function usedReceives(events, { number, consumerGroup, maxReceiveCount: max }) {
 }
 
 const EVENTS = {
-  published: 'Published', sent: 'Sent', deduplicated: 'Sent again and ignored', dropped: 'Selected by no filter', received: 'Received',
+  published: 'Published', sent: 'Sent', deduplicated: 'Sent again and ignored', dropped: 'Dropped', received: 'Received',
   extended: 'Hidden for longer', released: 'Released', deadLettered: 'Moved to the dead-letter queue', redriven: 'Returned by a redrive',
   invokeFailed: 'Function failed', deleted: 'Deleted', expired: 'Expired', purged: 'Purged',
 };
@@ -182,6 +182,6 @@ function history(events) {
         maxReceiveCount && usedReceives(events, events[i]),
         (type === 'sent' || type === 'published') && ` to ${queue ?? topic}`,
         client && ` by ${client} `,
-        queue && reason && `: ${reason}`,
+        queue && reason && `${type === 'sent' ? ';' : ':'} ${reason}`,
         visibleAt && (type === 'received' || type === 'extended') && small('until ', when(visibleAt, momentAfter(time, visibleAt)))))))];
 }

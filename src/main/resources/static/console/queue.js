@@ -6,6 +6,7 @@ import { CausesScreen } from './causes.js';
 import { queueAddress } from './command.js';
 import { ComposePanel } from './compose.js';
 import { ask } from './dialog.js';
+import { DroppedNotice } from './dropped.js';
 import { copyButton, curves, mark, tags } from './elements.js';
 import { Clock, count, messages, rate, Rates } from './format.js';
 import { ConsumerGroups, groupName } from './groups.js';
@@ -15,12 +16,12 @@ import { MessageGroupsScreen } from './message-groups.js';
 import { MessagePanel } from './message.js';
 import { address, IMPORT, NEW } from './route.js';
 import { Settings } from './settings.js';
-import { STATE_NAMES } from './states.js';
+import { stateNames } from './states.js';
 import { Triggers } from './triggers.js';
 
 const { a, button, code, div, h1, nav, p, progress, small, span } = tags;
 
-const TABS = [['', 'All'], ...['visible', 'inFlight', 'delayed'].map(state => [state, STATE_NAMES[state]])];
+const TABS = ['', 'visible', 'inFlight', 'delayed'];
 
 /**
  * The tabs of a queue, and whether the queue has each of them.
@@ -70,10 +71,18 @@ export class QueueScreen extends Component {
     this.live?.now();
   };
 
-  /** The consumer group whose messages are shown. */
+  /** The consumer group whose messages are shown: the one in the address, or else the first that gets messages. */
   group() {
     const { groups } = this.state.queue;
-    return groups.find(({ name }) => name === this.props.route.filters.group) ?? groups[0];
+    return groups.find(({ name }) => name === this.props.route.filters.group)
+      ?? groups.find(({ enabled, deadLettersOf }) => enabled && !deadLettersOf) ?? groups[0];
+  }
+
+  /** The route with the group that is shown, since a request without a group is about the primary one. */
+  route() {
+    const { route } = this.props;
+    const group = this.group();
+    return route.filters.group || group === this.state.queue.groups[0] ? route : { ...route, filters: { ...route.filters, group: group.name } };
   }
 
   /** Gets the counts again. */
@@ -93,7 +102,6 @@ export class QueueScreen extends Component {
   }
 
   render() {
-    const { route } = this.props;
     const { queue, missing } = this.state;
     if (missing) {
       return div({ class: 'empty' }, h1('No such queue'), p(missing), a({ href: address({}) }, 'All queues'));
@@ -101,19 +109,22 @@ export class QueueScreen extends Component {
     if (!queue) {
       return null;
     }
+    const route = this.route();
     return [
       this.heading(queue),
       this.tabs(queue),
       this.view(queue) ?? div({ class: `split ${route.message ? 'open' : ''}` },
         h(MessageList, { api: this.api, route, queue, clock: this.clock, group: this.group(), changed: this.changed,
-          changes: this.state.changes, groups: queue.groups.map((each, i) => [i === 0 ? '' : each.name, groupName(each, queue)]) }),
+          changes: this.state.changes,
+          groups: queue.groups.map(each => [each.name, groupName(each, queue) + (each.enabled || each.deadLettersOf ? '' : ' (disabled)')]) }),
         route.message && this.panel(queue)),
     ];
   }
 
   /** Returns the content of the selected tab, unless that is the message list. */
   view(queue) {
-    const { api, clock, changed, props: { route }, state: { changes } } = this;
+    const { api, clock, changed, state: { changes } } = this;
+    const route = this.route();
     const refresh = () => this.live?.now();
     switch (route.filters.view) {
       case 'message-groups': return h(MessageGroupsScreen, { api, route, clock, changed });
@@ -128,7 +139,7 @@ export class QueueScreen extends Component {
 
   /** Returns the side panel, with a message or the form for a new one. */
   panel(queue) {
-    const { route } = this.props;
+    const route = this.route();
     const { api, clock } = this;
     return route.message === IMPORT
       ? !server.readOnly && h(ImportPanel, { api, route, queue, changed: this.changed })
@@ -161,6 +172,7 @@ export class QueueScreen extends Component {
           sources.length > 0 && button({ type: 'button', disabled: isMoving || !visible, onClick: this.redrive }, 'Redrive all'),
           button({ type: 'button', onClick: this.purge }, 'Purge'),
           button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'))),
+      queue.dropped > 0 && h(DroppedNotice, { queue }),
       redrive && this.redriveProgress(redrive, isMoving),
       queue.tasks.filter(task => Date.parse(task.now) - Date.parse(task.progressed) < RECENT)
         .map(task => h(TaskNotice, { key: task.id, api: this.api, task, refresh: () => this.live?.now() })),
@@ -191,8 +203,8 @@ export class QueueScreen extends Component {
     const counts = { '': visible + inFlight + delayed, visible, inFlight, delayed };
     const link = changes => address({ queue: this.props.route.queue, filters: { ...(view ? { group: filters.group, columns: filters.columns } : filters), ...changes } });
     return nav({ class: 'tabs', 'aria-label': 'Parts of the queue' },
-      TABS.map(([name, label]) => a({ href: link({ state: name }), 'aria-current': state === name ? 'page' : undefined },
-        name && mark(name), label, span({ class: 'count' }, count(counts[name])))),
+      TABS.map(name => a({ href: link({ state: name }), 'aria-current': state === name ? 'page' : undefined },
+        name ? [mark(name), stateNames(queue.api)[name]] : 'All', span({ class: 'count' }, count(counts[name])))),
       VIEWS.filter(([, , isPart]) => isPart(queue, this.group())).map(([name, label]) =>
         a({ href: link({ state: '', view: name }), ref: view === name ? reveal : undefined, 'aria-current': view === name ? 'page' : undefined }, label)),
       span({ class: 'facts' },
@@ -206,10 +218,11 @@ export class QueueScreen extends Component {
     const { queue } = this.state;
     const { name: group, ...shown } = this.group();
     const isAll = queue.groups.length === 1;
+    const hidden = `also those that are ${stateNames(queue.api).inFlight.toLowerCase()}`;
     ask({
       title: `Purge ${queue.name}?`,
-      text: isAll ? 'Deletes all its messages, also those in flight.'
-        : `Deletes only what is shown here: ${groupName({ name: group, ...shown }, queue)}, also those in flight.`,
+      text: isAll ? `Deletes all its messages, ${hidden}.`
+        : `Deletes only what is shown here: ${groupName({ name: group, ...shown }, queue)}, ${hidden}.`,
       name: queue.name,
       action: 'Purge',
       run: () => this.api.request('POST', '/purge', { group: isAll ? '' : group }).then(() => this.changed()),

@@ -1,16 +1,18 @@
 import { Component, h } from './preact.module.js';
 import { get, Live, server } from './api.js';
+import { ociCommand, SERVER } from './command.js';
 import { copyable, curves, mark, named, SearchField, tags, when } from './elements.js';
 import { Clock, count, rate, Rates } from './format.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
+import { sharedStateNames } from './states.js';
 
-const { a, button, div, h1, input, label, option, p, select, small, span, table, tbody, td, th, thead, tr } = tags;
+const { a, button, div, h1, h2, input, label, option, p, select, small, span, table, tbody, td, th, thead, tr } = tags;
 
 const PAGE = 100;
 const MAX_LIVE = 1000;
 
-const ORDERS = [['', 'Worst first'], ['name', 'By name'], ['visible', 'Most visible'], ['inFlight', 'Most in flight'], ['delayed', 'Most delayed'],
-  ['oldest', 'Oldest first']];
+const orders = names => [['', 'Worst first'], ['name', 'By name'],
+  ...['visible', 'inFlight', 'delayed'].map(state => [state, `Most ${names[state].toLowerCase()}`]), ['oldest', 'Oldest first']];
 
 /** @typedef {{ queues?: Schemas['QueueView'][], total: number, next?: string, failure?: string }} QueuesState */
 
@@ -96,8 +98,8 @@ export class QueuesScreen extends Component {
             option({ value: 'OCI' }, 'OCI Queue'),
             option({ value: 'MNS' }, 'Alibaba MNS')),
           select({ 'aria-label': 'Order', value: filters.sort ?? '', onChange: event => filter({ sort: event.target.value }),
-            title: 'Worst first: dead letters, then blocked message groups, then old messages, then the backlog' },
-          ORDERS.map(([value, text]) => option({ value }, text))),
+            title: 'Worst first: dead letters, then dropped messages, then blocked message groups, then old messages, then the backlog' },
+          orders(sharedStateNames(queues ?? [])).map(([value, text]) => option({ value }, text))),
           label({ class: 'check' },
             input({ type: 'checkbox', checked: filters.empty === 'false',
               onChange: event => filter({ empty: event.target.checked ? 'false' : '' }) }),
@@ -126,14 +128,15 @@ export class QueuesScreen extends Component {
       owners.set(api, (owners.get(api) ?? new Set()).add(`${account} ${region}`));
     }
     const showsOwner = [...owners.values()].some(({ size }) => size > 1);
+    const names = sharedStateNames(queues);
     return table({ class: 'queues' },
       thead(tr(
         this.sortable('name', 'Name'),
         showsOwner && th({ class: 'wide' }, 'Account'),
         th({ class: 'wide' }, 'API'),
-        this.sortable('visible', 'Visible', 'number'),
-        this.sortable('inFlight', 'In flight', 'number'),
-        this.sortable('delayed', 'Delayed', 'number wide'),
+        this.sortable('visible', names.visible, 'number'),
+        this.sortable('inFlight', names.inFlight, 'number'),
+        this.sortable('delayed', names.delayed, 'number wide'),
         th({ class: 'wide hour', title: 'Messages sent (colored) and deleted (gray) per minute on this server' }, 'Last hour'),
         th({ class: 'number wide', title: 'Messages per second on this server' }, 'Sent/s'),
         th({ class: 'number wide', title: 'Messages per second on this server' }, 'Deleted/s'),
@@ -146,15 +149,17 @@ export class QueuesScreen extends Component {
    * @param {boolean} showsOwner
    */
   row(queue, showsOwner) {
-    const { api, account, region, name, visible, inFlight, delayed, deadLetters, oldest, deadLetterQueue, sources, blockedMessageGroups: blocked } = queue;
+    const { api, account, region, name, visible, inFlight, delayed, deadLetters, dropped, oldest, deadLetterQueue, sources, blockedMessageGroups: blocked } = queue;
     const href = address({ queue });
     const sibling = key => address({ queue: { api, account, region, key } });
     const isAlarming = sources.length > 0 && visible + inFlight + delayed > 0;
-    return tr({ key: href, class: visible + inFlight + delayed + deadLetters === 0 ? 'idle' : '' },
+    return tr({ key: href, class: visible + inFlight + delayed + deadLetters + dropped === 0 ? 'idle' : '' },
       td({ class: 'name' },
         a({ class: 'row', href }, name),
         isAlarming && named('dead', 'Has dead letters'),
         deadLetters > 0 && span({ class: 'alarm', title: 'Dead letters' }, mark('dead'), count(deadLetters)),
+        dropped > 0 && a({ class: 'alarm dropped above', href: address({ queue, filters: { view: 'groups' } }),
+          title: 'Messages that no consumer group selected, since this server started' }, mark('dead'), `${count(dropped)} dropped`),
         blocked > 0 && a({ class: 'blocked', href: address({ queue, filters: { view: 'message-groups', blocked: 'true' } }) },
           `${count(blocked)} blocked message ${blocked === 1 ? 'group' : 'groups'}`),
         small(
@@ -206,12 +211,16 @@ function speed(perSecond) {
 }
 
 function welcome() {
-  const url = new URL('..', location.href).href.replace(/\/$/, '');
-  return div({ class: 'empty' },
+  return div({ class: 'empty welcome' },
     h1('No queues yet'),
     p('Create the first one with any SDK, or with one of these commands:'),
-    copyable(`curl '${url}/?Action=CreateQueue&QueueName=hello'`),
-    copyable(`AWS_ACCESS_KEY_ID=x AWS_SECRET_ACCESS_KEY=x aws sqs create-queue --region us-east-1 --endpoint-url ${url}`
+    h2('Amazon SQS'),
+    copyable(`curl '${SERVER}/?Action=CreateQueue&QueueName=hello'`),
+    copyable(`AWS_ACCESS_KEY_ID=x AWS_SECRET_ACCESS_KEY=x aws sqs create-queue --region us-east-1 --endpoint-url ${SERVER}`
       + ' --queue-name hello'),
+    h2('OCI Queue'),
+    copyable(ociCommand('', { displayName: 'hello', compartmentId: 'any' })),
+    h2('Alibaba MNS'),
+    copyable(`curl -X PUT ${SERVER}/queues/hello -H 'x-mns-version: 2015-06-06'`),
     p('It appears here by itself.', !server.readOnly && [' Or ', a({ href: address({ screen: 'new' }) }, 'create one here'), '.']));
 }

@@ -6,7 +6,7 @@ import { addressInTail, eventName, howToRemember, keyOf, sourceName } from './en
 import { count, duration } from './format.js';
 import { selection } from './passed.js';
 import { address, filter } from './route.js';
-import { STATE_NAMES } from './states.js';
+import { stateNames } from './states.js';
 import { excerpt } from './text.js';
 
 const { a, button, div, form, h1, h2, input, option, p, section, select, small, span, table, tbody, td, th, thead, time, tr } = tags;
@@ -45,7 +45,7 @@ async function stored(parameters, after, limit) {
     found: results.map(({ api, account, region, queue, key, group, consumerGroup, dead, now, message }) => ({
       key: [api, account, region, key, group, message.id].join(' '),
       href: address({ queue: { api, account, region, key }, message: message.key, filters: { group } }),
-      state: span({ class: `happening ${dead ? 'dead' : ''}` }, mark(dead ? 'dead' : message.state), dead ? 'Dead letter' : STATE_NAMES[message.state]),
+      state: span({ class: `happening ${dead ? 'dead' : ''}` }, mark(dead ? 'dead' : message.state), dead ? 'Dead letter' : stateNames(api)[message.state]),
       source: [queue, consumerGroup && span({ class: 'note' }, ` › ${consumerGroup}`)],
       api,
       account,

@@ -2,6 +2,7 @@ import { Component, h } from './preact.module.js';
 import { ColumnChooser } from './columns.js';
 import { SearchField, tags } from './elements.js';
 import { filter } from './route.js';
+import { stateNames } from './states.js';
 
 const { button, form, input, option, select, span } = tags;
 
@@ -61,10 +62,11 @@ function period(sent, now) {
  * Describes the search in words that follow "messages".
  *
  * @param {Filters} filters
+ * @param {string} api
  */
-export function described({ state, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource }) {
+export function described({ state, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource }, api) {
   const parts = [
-    state && { visible: 'are visible', inFlight: 'are in flight', delayed: 'are delayed' }[state],
+    state && `are ${stateNames(api)[state]?.toLowerCase()}`,
     value && !by && `contain “${value}”`,
     value && by && name && `have ${name} = ${value}`,
     messageGroup && `are in message group ${messageGroup}`,
@@ -103,7 +105,7 @@ export class SearchForm extends Component {
   render() {
     const { filters, groups, isOrdered, bodies } = this.props;
     const { isBetween } = this.state;
-    const { by = '', name = '', value = '', order = '', group = '', sent = '' } = filters;
+    const { by = '', name = '', value = '', order = '', group = 'primary', sent = '' } = filters;
     const changed = field => event => filter({ [field]: event.target.value });
     const isOwn = isBetween || sent.includes('~');
     const times = sent.includes('~') ? sent.split('~') : ['', ''];

@@ -1,4 +1,20 @@
-/** The labels of the message states, by the server's names. */
-export const STATE_NAMES = {
-  visible: 'Visible', inFlight: 'In flight', delayed: 'Delayed', gone: 'No longer in this queue',
-};
+const NAMES = { visible: 'Visible', inFlight: 'In flight', delayed: 'Delayed', gone: 'No longer in this queue' };
+const MNS_NAMES = { ...NAMES, visible: 'Active', inFlight: 'Inactive' };
+
+/**
+ * Returns an API's labels for the message states, by the server's names.
+ *
+ * @param {string} [api] absent where several APIs are shown together
+ */
+export function stateNames(api) {
+  return api === 'MNS' ? MNS_NAMES : NAMES;
+}
+
+/**
+ * Like `stateNames`, for a list that may mix APIs.
+ *
+ * @param {{ api: string }[]} shown
+ */
+export function sharedStateNames(shown) {
+  return stateNames(shown.length > 0 && shown.every(({ api }) => api === shown[0].api) ? shown[0].api : undefined);
+}

@@ -281,6 +281,7 @@ export class TailScreen extends Component {
     const source = event ?? request;
     const key = keyOf(entry);
     const isOpen = key === filters.event;
+    const isProblem = event?.type !== 'pushed' && event?.type !== 'sent';
     const kind = event ? 'event' : `request ${isEmptyReceive(request) ? 'idle' : request.outcome}`;
     return tr({ key, class: `${kind} ${isOpen ? 'open' : ''} ${messageId && messageId === open?.messageId ? 'related' : ''}` },
       td({ class: 'time' }, moment(source.time)),
@@ -292,8 +293,8 @@ export class TailScreen extends Component {
       showsAccount && td({ class: 'owner' }, source.account),
       columnCells(columns, path => fields?.[path], filters.value),
       event
-        ? td({ class: 'body' }, event.type !== 'pushed' && event.reason && span({ class: 'alarm' }, `${event.reason} `), span({ dir: 'auto' }, excerpt(entry.excerpt ?? '', filters.value)),
-          event.type === 'pushed' && event.reason && span({ class: 'note' }, ` · ${event.reason}`))
+        ? td({ class: 'body' }, isProblem && event.reason && span({ class: 'alarm' }, `${event.reason} `), span({ dir: 'auto' }, excerpt(entry.excerpt ?? '', filters.value)),
+          !isProblem && event.reason && span({ class: 'note' }, ` · ${event.reason}`))
         : td({ class: 'result' }, highlighted(result(request), filters.value),
           span({ class: 'note' }, request.outcome === 'failed' && !request.fault && request.errorMessage
             ? [' · ', highlighted(request.errorMessage, filters.value)] : !isEmptyReceive(request) && ` · ${count(request.durationMillis)} ms`),

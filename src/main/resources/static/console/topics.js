@@ -5,7 +5,7 @@ import { ask } from './dialog.js';
 import { copyButton, mark, SearchField, tags, unseenHead, when } from './elements.js';
 import { eventName, howToRemember, moment } from './entries.js';
 import { Form } from './form.js';
-import { Clock, count, duration } from './format.js';
+import { Clock, count, duration, messages } from './format.js';
 import { PublishForm } from './publish.js';
 import { address, filter, numberedAccount } from './route.js';
 import { format } from './schema.js';
@@ -41,6 +41,8 @@ const APIS = {
     endpoint: ({ account, region, name }) => `acs:mns:${region}:${account}:queues/${name}`,
   },
 };
+
+const unmatched = topic => `${messages(topic.unmatched)} went to no subscription`;
 
 /** @typedef {{ topics?: ResponseTo<'GET', '/topics'>['topics'], failure?: string }} TopicsState */
 
@@ -121,6 +123,7 @@ export class TopicsScreen extends Component {
             small(
               span(topic.api),
               topic.failing.length > 0 && span({ class: 'alarm' }, `Cannot deliver to ${topic.failing.slice(0, 3).join(', ')}${topic.failing.length > 3 ? ' and others' : ''}`),
+              topic.unmatched > 0 && span({ class: 'alarm' }, unmatched(topic)),
               showsOwner && span(owner(topic)))),
           td({ class: 'number' }, count(topic.subscriptions)),
           td({ class: `number ${topic.waiting ? '' : 'zero'}`, title: 'Messages that some subscription has not got yet' }, count(topic.waiting))))));
@@ -256,7 +259,8 @@ export class TopicScreen extends Component {
         div(
           h1(a({ href: address({ screen: 'topics' }), class: 'quiet' }, 'Topics'), span({ class: 'quiet' }, '/'), name, span({ class: 'tag' }, api)),
           small(span({ class: 'address' }, code(topic.arn), copyButton(topic.arn, 'Copy the ARN')),
-            [account, region, ...Object.entries(topic.tags).map(tag => tag.join('='))].join(' · '))),
+            [account, region, ...Object.entries(topic.tags).map(tag => tag.join('='))].join(' · '),
+            topic.unmatched > 0 && span({ class: 'alarm' }, mark('dead'), unmatched(topic)))),
         div({ class: 'actions' },
           !server.readOnly && button({ type: 'button', onClick: () => this.setState({ isPublishing: true }) }, 'Publish message'),
           a({ class: 'quiet', href: address({ screen: 'tail', filters: { queue: name } }) }, 'Show in the tail'),

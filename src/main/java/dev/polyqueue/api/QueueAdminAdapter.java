@@ -1,7 +1,9 @@
 package dev.polyqueue.api;
 
+import java.util.Comparator;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
+import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Api;
@@ -13,6 +15,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +121,21 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         /** The group name that its owner chose. */
         String groupName(Queue queue, ConsumerGroup consumerGroup);
 
+        /** The queue's groups for people to read: the primary one, and then by name. The queue has them by random IDs. */
+        default List<ConsumerGroup> sortedGroups(Queue queue) {
+            return queue.consumerGroups().stream()
+                    .sorted(Comparator.comparing((ConsumerGroup group) -> !group.primary())
+                            .thenComparing(group -> groupName(queue, group), String.CASE_INSENSITIVE_ORDER))
+                    .toList();
+        }
+
+        /** The ID by which clients address the group. */
+        String groupId(Queue queue, ConsumerGroup consumerGroup);
+
         /** Compiles a filter expression without attaching it to a group. */
         AttributeFilter filter(String text);
+
+        /** A human-readable reason why the group does not get a message with these attributes; empty if it does. */
+        Optional<String> whySkipped(ConsumerGroup consumerGroup, Attributes attributes);
     }
 }

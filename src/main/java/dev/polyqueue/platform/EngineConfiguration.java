@@ -1,14 +1,17 @@
 package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.time.InstantSource;
+import java.util.List;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
 import org.springframework.context.event.ContextClosedEvent;
 
 /** Defines the engine's beans that component scanning cannot create. */
@@ -23,6 +26,13 @@ class EngineConfiguration {
     @Bean
     InstantSource wallClock(SteadyClock steady) {
         return steady.wallClock();
+    }
+
+    /** The engine's one observer, which stands for those of the metrics, the console and the test tools. */
+    @Bean
+    @Primary
+    MessageObserver messageObserver(List<MessageObserver> observers) {
+        return new MessageObservers(observers);
     }
 
     /** Ends all long polls before the web server waits for open requests, so that they do not delay the shutdown. */

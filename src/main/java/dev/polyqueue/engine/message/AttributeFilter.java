@@ -16,7 +16,10 @@ public interface AttributeFilter {
 
         Provider provider();
 
-        /** Compiles a filter, whose text was validated when it was set on the consumer group. */
+        /**
+         * Compiles a filter, whose text was validated when it was set on the consumer group. This is called for each
+         * message, so it must cache its results.
+         */
         AttributeFilter compile(String text);
     }
 }

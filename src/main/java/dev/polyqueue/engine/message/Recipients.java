@@ -1,7 +1,5 @@
 package dev.polyqueue.engine.message;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -10,18 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Finds the consumer groups that a message goes to. Caches compiled filters. */
+/** Finds the consumer groups that a message goes to. */
 final class Recipients {
 
-    private record Filter(Provider provider, String text) {}
-
-    private static final int MAX_CACHED_FILTERS = 10_000;
-
     private final Map<Provider, AttributeFilter.Language> languages;
-    private final LoadingCache<Filter, AttributeFilter> compiled = Caffeine.newBuilder()
-            .maximumSize(MAX_CACHED_FILTERS)
-            .executor(Runnable::run)
-            .build(this::compile);
 
     /** @param languages the filter language of each provider that has one */
     Recipients(List<AttributeFilter.Language> languages) {
@@ -50,14 +40,11 @@ final class Recipients {
         if (consumerGroup.filter() == null) {
             return AttributeFilter.ALL;
         }
-        return compiled.get(new Filter(queue.key().provider(), consumerGroup.filter()));
-    }
-
-    private AttributeFilter compile(Filter filter) {
-        AttributeFilter.Language language = languages.get(filter.provider());
+        Provider provider = queue.key().provider();
+        AttributeFilter.Language language = languages.get(provider);
         if (language == null) {
-            throw new IllegalStateException("provider " + filter.provider() + " has no filter language");
+            throw new IllegalStateException("provider " + provider + " has no filter language");
         }
-        return language.compile(filter.text());
+        return language.compile(consumerGroup.filter());
     }
 }

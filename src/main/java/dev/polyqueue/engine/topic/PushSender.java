@@ -29,12 +29,7 @@ public interface PushSender {
     }
 
     /** A human-readable reason why the subscription does not get the message; empty if it does. Has no side effects. */
-    default Optional<String> whySkipped(Topic topic, Subscription subscription, Publication.Draft draft) {
-        return subscription.wants(draft.tag())
-                ? Optional.empty()
-                : Optional.of(
-                        "it wants only the tag " + subscription.definition().tag());
-    }
+    Optional<String> whySkipped(Topic topic, Subscription subscription, Publication.Draft draft);
 
     /**
      * Builds the message for a subscribed queue or dead-letter queue that accepts it. If the body is unchanged, return

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Counts message events on this server since startup, by queue. */
-@Component("eventCounts")
+@Component
 public final class MessageEventCounts implements MessageObserver {
 
     /** A kind of message event. The metric names are derived from these names. */

@@ -67,9 +67,10 @@ class ConsoleAccessBrowserIT {
     }
 
     @Test
-    void aReadOnlyConsoleShowsEverythingAndOffersNoChange() {
+    void aReadOnlyConsoleShowsEverythingAndOffersNoChange() throws Exception {
         try (TestServer server = TestServer.start("polyqueue.console=read-only");
                 ConsolePages pages = new ConsolePages(server)) {
+            runTheCommandsOfTheEmptyConsole(pages);
             ConsoleClient client = new ConsoleClient(server);
             client.send(client.createQueue("dead"), "Hello");
             client.createQueueWithDeadLetters("failing", "dead");
@@ -90,6 +91,34 @@ class ConsoleAccessBrowserIT {
             assertThat(client.status("POST", "/dead/purge")).isEqualTo(403);
             assertThat(client.status("POST", "/dead/redrive")).isEqualTo(403);
             assertThat(client.get("/dead").at("/visible").intValue()).isEqualTo(1);
+        }
+    }
+
+    /** Is part of another test, because it needs a server without queues. */
+    private static void runTheCommandsOfTheEmptyConsole(ConsolePages pages) throws Exception {
+        pages.open("");
+        pages.seeText("No queues yet");
+        pages.picture("welcome");
+        runCurlCommands(pages);
+        pages.seeTexts(".queues td.api", "SQS", "OCI", "MNS");
+
+        for (String api : List.of("SQS", "OCI", "MNS")) {
+            pages.open("?api=" + api);
+            pages.see(By.linkText("hello")).click();
+            pages.see(By.cssSelector(".copyable"));
+            runCurlCommands(pages);
+            pages.see(By.cssSelector(".list a.row, button.new"));
+        }
+    }
+
+    private static void runCurlCommands(ConsolePages pages) throws Exception {
+        for (String command : pages.texts(".copyable code")) {
+            if (command.startsWith("curl ")) {
+                Process curl = new ProcessBuilder("sh", "-c", command + " --fail --silent --max-time 30")
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+                assertThat(curl.waitFor()).as(command).isZero();
+            }
         }
     }
 }

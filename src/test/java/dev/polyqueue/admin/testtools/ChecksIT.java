@@ -264,7 +264,8 @@ class ChecksIT {
             test.mns.getTopicRef("news").publishMessage(message);
 
             assertThat(failure(test.tools.get("events?queue=mails&atLeast=1"), 408, "Timeout"))
-                    .contains("was skipped by topic news (subscription urgent-only) (it wants only the tag urgent)");
+                    .contains(
+                            "was skipped by topic news (subscription urgent-only) (its filter tag \"urgent\" does not match: the message's tag is \"daily\")");
         }
     }
 

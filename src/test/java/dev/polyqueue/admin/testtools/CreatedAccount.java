@@ -9,6 +9,7 @@ import com.aliyun.mns.model.Message;
 import com.oracle.bmc.queue.QueueAdminClient;
 import com.oracle.bmc.queue.QueueClient;
 import com.oracle.bmc.queue.model.GetMessage;
+import com.oracle.bmc.queue.model.MessageMetadata;
 import com.oracle.bmc.queue.model.PutMessagesDetails;
 import com.oracle.bmc.queue.model.PutMessagesDetailsEntry;
 import com.oracle.bmc.queue.requests.GetMessagesRequest;
@@ -91,7 +92,20 @@ public final class CreatedAccount implements AutoCloseable {
     }
 
     public void put(String ocid, String content) {
-        var entry = PutMessagesDetailsEntry.builder().content(content).build();
+        put(ocid, PutMessagesDetailsEntry.builder().content(content).build());
+    }
+
+    public void put(String ocid, String content, Map<String, String> attributes) {
+        var metadata = MessageMetadata.builder().customProperties(attributes).build();
+        put(
+                ocid,
+                PutMessagesDetailsEntry.builder()
+                        .content(content)
+                        .metadata(metadata)
+                        .build());
+    }
+
+    private void put(String ocid, PutMessagesDetailsEntry entry) {
         oci.putMessages(PutMessagesRequest.builder()
                 .queueId(ocid)
                 .putMessagesDetails(

@@ -48,6 +48,11 @@ final class TestPushSender implements PushSender {
     }
 
     @Override
+    public Optional<String> whySkipped(Topic topic, Subscription subscription, Publication.Draft draft) {
+        return Optional.empty();
+    }
+
+    @Override
     public Provider provider() {
         return Provider.OCI;
     }

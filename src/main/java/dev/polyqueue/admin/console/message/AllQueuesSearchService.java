@@ -150,7 +150,7 @@ class AllQueuesSearchService {
                         ? ConsumerGroup.deadLetterGroup(target.entry.name())
                         : target.entry.name(),
                 queue.key().name(),
-                consumerGroup.id() == queue.primary().id() ? null : consumerGroup.name(),
+                apis.of(queue) instanceof ConsumerGroupActions ? consumerGroup.name() : null,
                 queue.consumerGroups().size() > 1 && apis.of(queue) instanceof ConsumerGroupActions actions
                         ? actions.groupName(queue, owner)
                         : null,

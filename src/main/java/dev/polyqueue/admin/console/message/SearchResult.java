@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param queue the name of the queue
  * @param key identifies the queue in its account
- * @param group selects the consumer group or dead-letter group in requests; absent if it is the primary one
+ * @param group selects the consumer group or dead-letter group in requests; absent if the API has no groups
  * @param consumerGroup the display name of the consumer group, or for a dead letter, of the group that it came
  *     from; absent if the queue has only one
  * @param dead whether it is in a dead-letter queue

@@ -1,22 +1,24 @@
 package dev.polyqueue.admin.console.queue;
 
+import java.util.stream.Stream;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.catalog.QueueApi;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.console.delivery.DeliveryCounter;
 import dev.polyqueue.admin.console.function.FunctionCatalog;
 import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.admin.console.queue.QueueOrder.Position;
 import dev.polyqueue.admin.console.task.TaskView;
 import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.QueueEditor;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -25,6 +27,7 @@ import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +48,7 @@ class ConsoleQueueService {
 
     private final QueueCatalog catalog;
     private final QueueCounts counts;
+    private final DeliveryCounter deliveries;
     private final QueueService queues;
     private final MessageService messages;
     private final MoveTaskService redrives;
@@ -57,6 +61,7 @@ class ConsoleQueueService {
     ConsoleQueueService(
             QueueCatalog catalog,
             QueueCounts counts,
+            DeliveryCounter deliveries,
             QueueService queues,
             MessageService messages,
             MoveTaskService redrives,
@@ -67,6 +72,7 @@ class ConsoleQueueService {
             List<QueueEditor> editors) {
         this.catalog = catalog;
         this.counts = counts;
+        this.deliveries = deliveries;
         this.queues = queues;
         this.messages = messages;
         this.redrives = redrives;
@@ -93,8 +99,7 @@ class ConsoleQueueService {
                         .filter(entry -> api == null
                                 || api.provider() == entry.queue().key().provider())
                         .filter(entry -> accounts.includes(entry.queue().account()))
-                        .filter(entry ->
-                                empty || !isEmpty(depths.get(entry.queue().id()))),
+                        .filter(entry -> empty || !isEmpty(entry.queue(), depths)),
                 sort,
                 depths);
         Map<Position, Entry> rest = after == null ? all : all.tailMap(Position.parse(after), false);
@@ -111,8 +116,10 @@ class ConsoleQueueService {
                 page.size() <= limit ? null : page.get(limit - 1).getKey().cursor());
     }
 
-    private static boolean isEmpty(@Nullable Depth depth) {
-        return depth != null && depth.total() == 0;
+    /** A queue that is empty because it drops its messages must not be hidden. */
+    private boolean isEmpty(Queue queue, Map<Long, Depth> depths) {
+        Depth depth = depths.get(queue.id());
+        return depth != null && depth.total() == 0 && counts.events(Event.DROPPED, queue.id()) == 0;
     }
 
     CompletableFuture<QueueDetails> details(QueueReference reference) {
@@ -139,18 +146,15 @@ class ConsoleQueueService {
     }
 
     private CompletableFuture<List<ConsumerGroupView>> consumerGroups(Queue queue) {
-        List<CompletableFuture<ConsumerGroupView>> groups = queue.allConsumerGroups().stream()
+        List<ConsumerGroup> owners = apis.of(queue) instanceof ConsumerGroupActions api ? api.sortedGroups(queue) : queue.consumerGroups();
+        List<CompletableFuture<ConsumerGroupView>> groups = owners.stream()
+                .flatMap(owner -> Stream.concat(Stream.of(owner), queue.deadLetterGroup(owner).stream()))
                 .map(group -> counts.ofGroup(queue, group, COUNT_TIMEOUT)
-                        .thenApply(counted -> ConsumerGroupView.of(displayName(queue, group), group, counted)))
+                        .thenApply(counted -> ConsumerGroupView.of(
+                                queue, group, apis.of(queue), deliveries.of(queue, group), counted)))
                 .toList();
         return CompletableFuture.allOf(groups.toArray(CompletableFuture[]::new))
                 .thenApply(done -> groups.stream().map(CompletableFuture::join).toList());
-    }
-
-    private @Nullable String displayName(Queue queue, ConsumerGroup consumerGroup) {
-        return apis.of(queue) instanceof ConsumerGroupActions actions && !consumerGroup.isDeadLetterGroup()
-                ? actions.groupName(queue, consumerGroup)
-                : null;
     }
 
     /** Adds up the counts of the consumer groups. Returns the cached depth if any of them has not been counted yet. */

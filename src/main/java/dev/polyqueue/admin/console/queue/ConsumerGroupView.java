@@ -2,38 +2,57 @@ package dev.polyqueue.admin.console.queue;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.polyqueue.admin.console.delivery.DeliveryCounts;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer group.
  *
+ * @param id the ID by which clients address it, in OCI its OCID; absent for a dead-letter group and in other APIs
  * @param displayName the name that its owner chose; absent if the API has no display names
  * @param deadLettersOf the group whose dead letters it holds; absent unless it is a dead-letter group
  * @param filter selects its messages; absent if it gets all
  * @param maxReceiveCount absent if the queue's value applies
+ * @param matched how many sent messages it got, on this server since it started; absent if it has no ID
+ * @param skipped how many it did not get, because of its filter or because it was disabled; absent if it has no ID
  * @param counts absent while they are being counted, which takes a while with a million messages
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ConsumerGroupView(
         String name,
+        @Nullable String id,
         @Nullable String displayName,
         @Nullable String deadLettersOf,
         boolean enabled,
         @Nullable String filter,
         @Nullable Integer maxReceiveCount,
+        @Nullable Long matched,
+        @Nullable Long skipped,
         @JsonUnwrapped @Nullable MessageCounts counts) {
 
     static ConsumerGroupView of(
-            @Nullable String displayName, ConsumerGroup consumerGroup, @Nullable MessageCounts counts) {
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            QueueAdminAdapter api,
+            DeliveryCounts deliveries,
+            @Nullable MessageCounts counts) {
+        ConsumerGroupActions actions =
+                api instanceof ConsumerGroupActions groups && !consumerGroup.isDeadLetterGroup() ? groups : null;
         return new ConsumerGroupView(
                 consumerGroup.name(),
-                displayName,
+                actions == null ? null : actions.groupId(queue, consumerGroup),
+                actions == null ? null : actions.groupName(queue, consumerGroup),
                 consumerGroup.deadLettersOf(),
                 consumerGroup.enabled(),
                 consumerGroup.filter(),
                 consumerGroup.definition().maxReceiveCount(),
+                actions == null ? null : deliveries.delivered(),
+                actions == null ? null : deliveries.skipped(),
                 counts);
     }
 }

@@ -87,8 +87,10 @@ public final class QueueCounts {
     public NavigableMap<Position, Entry> sorted(Stream<Entry> entries, QueueOrder order, Map<Long, Depth> counted) {
         long now = clocks.service().now();
         NavigableMap<Position, Entry> sorted = new TreeMap<>();
-        entries.forEach(entry ->
-                sorted.put(order.position(entry, counted.get(entry.queue().id()), now), entry));
+        entries.forEach(entry -> {
+            long id = entry.queue().id();
+            sorted.put(order.position(entry, counted.get(id), events(Event.DROPPED, id), now), entry);
+        });
         return sorted;
     }
 

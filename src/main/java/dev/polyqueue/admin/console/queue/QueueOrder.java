@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public enum QueueOrder {
     @JsonProperty("name")
     NAME,
-    /** By dead letters, then blocked message groups, then the age of the oldest message, then the backlog. */
+    /** By dead letters, then dropped messages, then blocked message groups, then the age of the oldest message, then the backlog. */
     @JsonProperty("worst")
     WORST,
     @JsonProperty("visible")
@@ -36,9 +36,10 @@ public enum QueueOrder {
 
     /**
      * @param depth null if the queue has not been counted yet
+     * @param dropped how many of its messages went to no consumer group
      * @param now epoch milliseconds, on the same clock as {@link Depth#oldestSentAt}
      */
-    Position position(Entry entry, @Nullable Depth depth, long now) {
+    Position position(Entry entry, @Nullable Depth depth, long dropped, long now) {
         Queue queue = entry.queue();
         Depth counted = depth == null ? new Depth(queue.id(), queue.key(), 0, 0, 0, 0, 0, 0, -1) : depth;
         List<Long> ranks = switch (this) {
@@ -46,6 +47,7 @@ public enum QueueOrder {
             case WORST ->
                 List.of(
                         entry.sources().isEmpty() ? counted.deadLetters() : counted.total(),
+                        dropped,
                         counted.blockedMessageGroups(),
                         ageStep(counted, now),
                         counted.visible(),

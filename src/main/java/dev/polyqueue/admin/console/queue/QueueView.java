@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadLetterQueue the name of its dead-letter queue
  * @param sources the names of the queues whose dead-letter queue it is
  * @param sent how many messages were sent to it since this server started
+ * @param dropped how many of those went to no consumer group, and are lost
  * @param received how many were received since then; every receive counts
  * @param deleted how many were deleted since then
  * @param consumerGroupCount how many consumer groups it has. Each has its own copy of a message, and the counts add up the copies
@@ -45,6 +46,7 @@ public record QueueView(
         @Nullable String deadLetterQueue,
         List<String> sources,
         long sent,
+        long dropped,
         long received,
         long deleted,
         int consumerGroupCount,
@@ -69,6 +71,7 @@ public record QueueView(
                 redrive == null ? null : redrive.deadLetterQueue(),
                 entry.sources(),
                 counts.events(Event.SENT, queue.id()),
+                counts.events(Event.DROPPED, queue.id()),
                 counts.events(Event.RECEIVED, queue.id()),
                 counts.events(Event.DELETED, queue.id()),
                 queue.consumerGroups().size(),

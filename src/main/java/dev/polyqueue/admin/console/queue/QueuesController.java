@@ -38,7 +38,7 @@ class QueuesController {
      * @param search a part of the name, ignoring case
      * @param api the API of the queues. By default, all
      * @param account an account, or {@code default} for the default accounts. By default, all
-     * @param sort {@code name}; {@code worst} for dead letters, then blocked message groups, then the age of the oldest
+     * @param sort {@code name}; {@code worst} for dead letters, then dropped messages, then blocked message groups, then the age of the oldest
      *     message, then the backlog; {@code oldest}; or the highest count of {@code visible}, {@code inFlight} or
      *     {@code delayed} first
      * @param empty whether to include queues without messages

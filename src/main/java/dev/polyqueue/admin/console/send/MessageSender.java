@@ -1,11 +1,13 @@
 package dev.polyqueue.admin.console.send;
 
 import dev.polyqueue.admin.console.message.MessageKeys;
+import dev.polyqueue.admin.console.send.SendResult.GroupOutcome;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Attribute;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
@@ -98,15 +100,30 @@ class MessageSender {
                     null,
                     false,
                     "A message with the same deduplication ID was sent less than five minutes ago, so this one counts as"
-                            + " its duplicate. Use another ID");
+                            + " its duplicate. Use another ID",
+                    null);
         }
+        List<GroupOutcome> outcomes = outcomes(queue, message);
         if (sent.dropped()) {
-            return new SendResult(id, null, false, "No consumer group has a filter that selects this message");
+            return new SendResult(
+                    id, null, false, "The message was dropped, because no consumer group selects it", outcomes);
         }
         return new SendResult(
                 id,
                 queue.id() == destination.id() ? MessageKeys.format(MessagePosition.of(message, sent)) : null,
                 true,
-                null);
+                null,
+                outcomes.size() > 1 ? outcomes : null);
+    }
+
+    private List<GroupOutcome> outcomes(Queue queue, NewMessage message) {
+        return apis.of(queue) instanceof ConsumerGroupActions api
+                ? api.sortedGroups(queue).stream()
+                        .map(group -> new GroupOutcome(
+                                group.name(),
+                                api.groupName(queue, group),
+                                api.whySkipped(group, message.attributes()).orElse(null)))
+                        .toList()
+                : List.of();
     }
 }

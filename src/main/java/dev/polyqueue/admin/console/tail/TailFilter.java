@@ -73,13 +73,14 @@ record TailFilter(
                         request -> value.equals(request.queue()) || value.equals(request.topic()));
             case "api" ->
                 and(event -> value.equalsIgnoreCase(event.api()), request -> value.equalsIgnoreCase(request.api()));
+            case "type" -> onlyEvents(event -> value.equals(event.type()));
             case "region" -> onlyEvents(event -> value.equals(event.region()));
             case "consumerGroup" -> onlyEvents(event -> value.equals(event.consumerGroup()));
             case "messageGroup" -> onlyEvents(event -> value.equals(event.messageGroup()));
             default ->
                 throw new InvalidRequestException(
                         "There is no parameter " + name + ". Entries are selected by show, search, queue,"
-                                + " api, region, consumerGroup, messageGroup, body.<field> and attribute.<name>");
+                                + " api, type, region, consumerGroup, messageGroup, body.<field> and attribute.<name>");
         };
     }
 

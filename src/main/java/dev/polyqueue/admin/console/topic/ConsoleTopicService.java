@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console.topic;
 
 import dev.polyqueue.admin.console.catalog.AccountFilter;
+import dev.polyqueue.admin.console.delivery.DeliveryCounter;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.SubscriptionDescription;
@@ -76,6 +77,7 @@ class ConsoleTopicService {
                 topic.key().name(),
                 subscriptions.size(),
                 waiting,
+                deliveries.unmatched(topic),
                 subscriptions.stream()
                         .filter(subscription ->
                                 topicApis.latestFailure(topic, subscription).isPresent())
@@ -101,6 +103,7 @@ class ConsoleTopicService {
                     Instant.ofEpochMilli(topic.createdAt()),
                     topic.definition().maximumMessageSize(),
                     new TreeMap<>(topic.definition().tags()),
+                    deliveries.unmatched(topic),
                     actions.subscriptions(topic).stream()
                             .map(subscription -> view(topic, subscription, waiting.get(subscription.id())))
                             .toList());

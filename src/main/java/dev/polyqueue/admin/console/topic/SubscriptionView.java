@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.console.topic;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.polyqueue.admin.console.delivery.DeliveryCounts;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,7 @@ import java.util.Map;
  *
  * @param now the time on the account's clock
  * @param maximumMessageSize in bytes
+ * @param unmatched how many messages all of its subscriptions have skipped, on this server since it started
  */
 record TopicDetails(
         String api,
@@ -21,4 +22,5 @@ record TopicDetails(
         Instant created,
         int maximumMessageSize,
         Map<String, String> tags,
+        long unmatched,
         List<SubscriptionView> subscriptions) {}

@@ -6,6 +6,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,9 +99,10 @@ final class EventExplanation {
         return Stream.concat(
                         tooFew ? skipped(events).map(EventExplanation::copyOf) : Stream.empty(),
                         MessageCopy.of(events).stream())
-                .filter(copy -> shown.stream()
-                        .noneMatch(event -> event.type() == EventType.SENT
-                                && event.number() == copy.last().number()))
+                .filter(copy -> copy.last().type() != EventType.SENT
+                        || shown.stream()
+                                .noneMatch(
+                                        event -> event.number() == copy.last().number()))
                 .map(copy -> Map.entry(copy, rank(copy)))
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
@@ -107,20 +110,34 @@ final class EventExplanation {
     }
 
     /**
-     * Finds the messages that were skipped by the checked subscriptions, or by subscriptions that feed the checked
-     * queues. If there are none, it returns all skipped messages, because the checked queue may be further on, behind a
-     * consumer that never got its input.
+     * Finds the messages that were skipped by the checked consumer groups or subscriptions, or by subscriptions that
+     * feed the checked queues. If there are none, it returns all skipped messages, because the checked queue may be
+     * further on, behind a consumer that never got its input.
      */
     private Stream<MessageEvent> skipped(List<MessageEvent> events) {
-        List<MessageEvent> all =
-                events.stream().filter(MessageEvent::isNotSelected).toList();
-        List<MessageEvent> direct = all.stream()
-                .map(event -> filter.sources().isAboutQueues()
-                        ? event.narrowedTo(each -> feedsQueue(((InTopic) event.source()).topic(), each))
-                        : filter.narrow(event))
-                .filter(event -> !((InTopic) event.source()).subscriptions().isEmpty() && concerns(event.source()))
-                .toList();
-        return (direct.isEmpty() ? all : direct).stream();
+        List<MessageEvent> direct =
+                events.stream().flatMap(event -> directSkip(event).stream()).toList();
+        return direct.isEmpty() ? events.stream().flatMap(event -> anySkip(event).stream()) : direct.stream();
+    }
+
+    private Optional<MessageEvent> anySkip(MessageEvent event) {
+        return event.type() == EventType.SENT
+                ? filter.skip(event, ConsumerGroup::enabled)
+                : Optional.of(event).filter(MessageEvent::isNotSelected);
+    }
+
+    private Optional<MessageEvent> directSkip(MessageEvent event) {
+        if (event.source() instanceof InQueue in && event.type() == EventType.SENT && !filter.selectsSource(in)) {
+            return filter.skip(event, group -> filter.selectsSource(new InQueue(in.queue(), group)));
+        }
+        if (event.source() instanceof InTopic in && event.isNotSelected()) {
+            MessageEvent narrowed = filter.sources().isAboutQueues()
+                    ? event.narrowedTo(each -> feedsQueue(in.topic(), each))
+                    : filter.narrow(event);
+            return Optional.of(narrowed)
+                    .filter(skip -> !((InTopic) skip.source()).subscriptions().isEmpty() && concerns(skip.source()));
+        }
+        return Optional.empty();
     }
 
     private static MessageCopy copyOf(MessageEvent skipped) {
@@ -141,8 +158,11 @@ final class EventExplanation {
 
     private int rank(MessageCopy copy) {
         // In a queue check, the message's state in the queue says more than the push that put it there.
-        boolean isCause =
-                copy.last().type() == EventType.PUSHED ? filter.selectsSource(copy.source()) : concerns(copy.source());
+        boolean isCause = switch (copy.last().type()) {
+            case PUSHED -> filter.selectsSource(copy.source());
+            case DROPPED -> queues.contains(((InQueue) copy.source()).queue().key());
+            default -> concerns(copy.source());
+        };
         if (isCause && filter.selectsMessage(copy.last())) {
             return 0;
         }

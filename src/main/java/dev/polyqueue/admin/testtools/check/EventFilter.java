@@ -10,6 +10,7 @@ import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.admin.testtools.history.TracedMessage;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -164,6 +166,11 @@ final class EventFilter {
     /** Removes the unselected subscriptions from a selected event. */
     MessageEvent narrow(MessageEvent event) {
         return sources.narrow(event, names);
+    }
+
+    /** See {@link SourceNames#skip}. */
+    Optional<MessageEvent> skip(MessageEvent sent, Predicate<ConsumerGroup> wanted) {
+        return names.skip(sent, wanted);
     }
 
     boolean selectsSource(EventSource source) {

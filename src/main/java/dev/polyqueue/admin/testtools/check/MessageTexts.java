@@ -9,6 +9,7 @@ import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.api.NearMiss;
 import dev.polyqueue.engine.time.Clocks;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -31,6 +34,9 @@ final class MessageTexts {
     /** The most lines in one list of a failure message. */
     static final int MAX_LINES = 5;
 
+    /** How many skipped or dropped messages are searched for a near miss. Each is matched against its filters again. */
+    private static final int MAX_EXPLAINED = 200;
+
     private final SourceNames names;
     private final Clocks clocks;
     private final MappedQueues mappedQueues;
@@ -41,16 +47,41 @@ final class MessageTexts {
         this.mappedQueues = mappedQueues;
     }
 
-    /** Describes the states of the first few messages, each on a new line. Messages in the same state share a line. */
+    /** Describes the states of the first few messages, each on a new line. Messages in the same state share a line, except that those that only just miss a filter do not hide behind those that it is meant to skip. */
     String states(List<MessageCopy> copies) {
+        Set<MessageEvent> nearMisses =
+                nearFilterMisses(copies.stream().map(MessageCopy::last)).collect(Collectors.toSet());
         Map<Object, List<MessageCopy>> alike = copies.stream()
-                .collect(Collectors.groupingBy(this::groupingKey, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        copy -> List.of(groupingKey(copy), nearMisses.contains(copy.last())),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         return alike.values().stream()
                 .limit(MAX_LINES)
                 .map(same -> "\n- " + message(same.get(0).last()) + " " + state(same.get(0))
                         + (same.size() == 1 ? "." : " (likewise " + FailureTexts.count(same.size() - 1, "other") + ").")
                         + failure(same.get(0)))
                 .collect(Collectors.joining("", "", envelopeHint(alike.values())));
+    }
+
+    /** Those of the first skipped or dropped messages that only just miss a filter. */
+    Stream<MessageEvent> nearFilterMisses(Stream<MessageEvent> events) {
+        return events.filter(event -> event.type() == EventType.DROPPED || event.isNotSelected())
+                .limit(MAX_EXPLAINED)
+                .filter(event -> NearMiss.isIn(reason(event)));
+    }
+
+    /** Says that the event's message went nowhere, and why. It must be dropped, or skipped by all subscriptions. */
+    String unmatched(MessageEvent event) {
+        return message(event) + " " + wentNowhere(event) + ".";
+    }
+
+    private String wentNowhere(MessageEvent event) {
+        String name = names.name(event.source());
+        return (event.type() == EventType.DROPPED
+                        ? "was dropped, because no consumer group of " + name + " selects it"
+                        : "went to no subscription of topic " + name)
+                + reason(event);
     }
 
     /** Quotes the latest failure of a function for the message, as a sentence; empty if there was none. */
@@ -169,7 +200,7 @@ final class MessageTexts {
                                 + (isHidden(copy) ? "in flight in " + where + remaining : "visible again in " + where);
             case RELEASED -> receivedAnd + "released instead of deleted; it is visible again in " + where;
             case INVOKE_FAILED -> "was not processed in " + where;
-            case DROPPED -> "went to no consumer group of " + where + ", because none is enabled and selects it";
+            case DROPPED -> wentNowhere(last);
             case DEAD_LETTERED ->
                 (copy.receives() == 0 ? "was" : received + ", never deleted, and") + " dead-lettered from " + where;
             case REDRIVEN -> "was moved out of " + where + " by a redrive";

@@ -6,12 +6,14 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
@@ -26,7 +28,9 @@ final class Reports {
     private final RequestJournal journal;
     private final WrongAccountDetector wrongAccount;
     private final MappedQueues mapped;
+    private final UnmatchedMessages unmatched;
     private final MessageTexts texts;
+    private final SourceNames names;
     private final boolean hasConsole;
 
     Reports(
@@ -34,13 +38,17 @@ final class Reports {
             RequestJournal journal,
             WrongAccountDetector wrongAccount,
             MappedQueues mapped,
+            UnmatchedMessages unmatched,
             MessageTexts texts,
+            SourceNames names,
             ConsoleSettings console) {
         this.history = history;
         this.journal = journal;
         this.wrongAccount = wrongAccount;
         this.mapped = mapped;
+        this.unmatched = unmatched;
         this.texts = texts;
+        this.names = names;
         this.hasConsole = console.isOn();
     }
 
@@ -71,11 +79,14 @@ final class Reports {
     }
 
     /**
-     * Appends context to a failure message: the functions that are not reached, a hint if the application seems to use another account, the latest
+     * Appends context to a failure message: messages that went nowhere, the functions that are not reached, a hint if the application seems to use another account, the latest
      * requests, and a console link.
      */
     String complete(String text, Set<String> accounts, String serverUrl) {
         StringJoiner lines = new StringJoiner("\n").add(text);
+        unmatched.examples(accounts).stream()
+                .filter(event -> !explains(text, event))
+                .forEach(event -> lines.add(texts.unmatched(event)));
         MappedQueues.notReached(mapped.in(accounts)).forEach(lines::add);
         wrongAccount.hint(accounts).ifPresent(lines::add);
         if (journal.isUsed(accounts)) {
@@ -87,5 +98,11 @@ final class Reports {
                     + accounts.stream().mapToLong(history::resetAt).min().orElse(0));
         }
         return lines.toString();
+    }
+
+    /** Whether the text already mentions the event's message, or another one with the same reason. */
+    private boolean explains(String text, MessageEvent event) {
+        return Stream.of(names.messageId(event), names.reason(event))
+                .anyMatch(part -> part != null && text.contains(part));
     }
 }

@@ -18,20 +18,27 @@ import org.springframework.web.bind.annotation.RestController;
 class WarningsController {
 
     private final AccountWarnings warnings;
+    private final UnmatchedMessages unmatched;
+    private final MessageTexts texts;
 
-    WarningsController(AccountWarnings warnings) {
+    WarningsController(AccountWarnings warnings, UnmatchedMessages unmatched, MessageTexts texts) {
         this.warnings = warnings;
+        this.unmatched = unmatched;
+        this.texts = texts;
     }
 
-    /** @param warnings one line of text for each, oldest first */
+    /** @param warnings one line of text for each */
     record WarningList(List<String> warnings) {}
 
     /**
      * Lists the warnings about an account. They concern what has happened since the last reset, such as a delivery that
-     * AWS would refuse. Each is listed once. After ten, a last line says that there are more.
+     * AWS would refuse, or a message that no consumer group or subscription got. Each is listed once. After ten, a last line says that there are more.
      */
     @GetMapping
     WarningList listWarnings(TestAccounts accounts) {
+        unmatched
+                .examples(accounts.names())
+                .forEach(event -> warnings.add(event.source().account(), texts.unmatched(event)));
         return new WarningList(warnings.of(accounts.names()));
     }
 }

@@ -1,13 +1,10 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Primary;
 
 /** Records the engine's message events. */
 @Configuration(proxyBeanMethods = false)
@@ -27,13 +24,5 @@ class HistoryConfiguration {
     @Bean
     PollHistory pollHistory() {
         return new PollHistory();
-    }
-
-    /** Sends the engine's events to the metrics and the histories. */
-    @Bean
-    @Primary
-    MessageObserver messageObserver(
-            @Qualifier("eventCounts") MessageObserver eventCounts, EventRecorder recorder, PollHistory polls) {
-        return new MessageObservers(eventCounts, new MessageObservers(recorder, polls));
     }
 }

@@ -17,11 +17,13 @@ import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.platform.push.HttpAddress;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.Strings;
@@ -212,10 +214,25 @@ public final class SourceNames {
                 .orElse(subscription.endpoint().queue());
     }
 
-    /** Why the event's subscriptions or function did not get or process the message; null if they did, or if unknown. */
+    /**
+     * Why consumer groups, subscriptions or a function did not get or process the event's message; null if they did, or
+     * if unknown.
+     */
     public @Nullable String reason(MessageEvent event) {
         if (!(event.source() instanceof InTopic in)) {
-            return event.type() == EventType.RECEIVED ? null : event.detail();
+            return switch (event.type()) {
+                case SENT ->
+                    skip(event, ConsumerGroup::enabled)
+                            .map(skip -> "skipped by " + whySkipped(skip, true))
+                            .orElse(null);
+                case DROPPED ->
+                    skip(event, group -> true)
+                            .map(skip -> whySkipped(skip, true))
+                            .orElse(null);
+                case SKIPPED -> whySkipped(event, false);
+                case RECEIVED -> null;
+                default -> event.detail();
+            };
         }
         if (!event.isNotSelected()) {
             return event.detail();
@@ -241,6 +258,40 @@ public final class SourceNames {
         return Objects.requireNonNull(senders.get(source.provider()))
                 .whySkipped(source.topic(), subscription, draft)
                 .orElse("it does not select the message");
+    }
+
+    /**
+     * Derives a {@code skipped} event from a {@code sent} or {@code dropped} one, for those of the wanted consumer
+     * groups that did not select the message. The history holds no such event, which would slow down every send.
+     */
+    public Optional<MessageEvent> skip(MessageEvent event, Predicate<ConsumerGroup> wanted) {
+        if (!(event.source() instanceof InQueue in && apis.of(in.queue()) instanceof ConsumerGroupActions api)
+                || in.isDeadLetterGroup()
+                || event.message().body() == null) {
+            return Optional.empty();
+        }
+        List<ConsumerGroup> skipped = api.sortedGroups(in.queue()).stream()
+                .filter(group -> !in.consumerGroups().contains(group) && wanted.test(group))
+                .filter(group ->
+                        api.whySkipped(group, event.message().attributes()).isPresent())
+                .sorted(Comparator.comparing(group -> !group.enabled())) // a filter is the likelier mistake
+                .toList();
+        InQueue source = new InQueue(in.queue(), skipped);
+        return skipped.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new MessageEvent(
+                        event.number(), EventType.SKIPPED, event.time(), source, event.message(), 0, 0, null));
+    }
+
+    /** @param alwaysNamed whether to name even a single group, which is otherwise left to the {@link #label} */
+    private String whySkipped(MessageEvent skip, boolean alwaysNamed) {
+        InQueue in = (InQueue) skip.source();
+        ConsumerGroupActions api = (ConsumerGroupActions) apis.of(in.queue());
+        boolean isNamed = alwaysNamed || in.consumerGroups().size() > 1;
+        return in.consumerGroups().stream()
+                .map(group -> (isNamed ? api.groupName(in.queue(), group) + ": " : "")
+                        + api.whySkipped(group, skip.message().attributes()).orElseThrow())
+                .collect(Collectors.joining("; "));
     }
 
     /**

@@ -1,16 +1,17 @@
 package dev.polyqueue.api.aws.filter;
 
+import static dev.polyqueue.api.NearMiss.quote;
+
+import dev.polyqueue.api.NearMiss;
 import dev.polyqueue.api.aws.filter.Clause.Key;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * that keys below an array are matched in the same item, and each part of a document is visited once.
  */
 final class Alternative {
-
-    /** The maximum length of a key, its values or its conditions when an explanation quotes them. */
-    private static final int MAX_QUOTE = 120;
 
     private final List<Key> keys;
     private final Node root = new Node();
@@ -53,7 +51,7 @@ final class Alternative {
                                 quote(key.path()),
                                 describe(values),
                                 quote(key.conditions()),
-                                values.isEmpty() ? otherNames(document, key, isBody) : wrongType(values, key));
+                                values.isEmpty() ? otherNames(document, key, isBody) : nearMiss(values, key));
             }
         }
         return "no single item of an array matches all of "
@@ -68,25 +66,17 @@ final class Alternative {
             parent = parent.member(step);
         }
         String wanted = steps.get(steps.size() - 1);
-        String names = parent.names().stream()
-                .filter(name -> !name.equals(wanted) && (!isBody || isSpelledAlike(name, wanted)))
-                .sorted(Comparator.comparing(name -> !isSpelledAlike(name, wanted)))
-                .collect(Collectors.joining(", "));
-        return names.isEmpty() ? "" : "; the message has " + quote(names);
+        return isBody ? NearMiss.ofName(wanted, parent.names()) : NearMiss.ofAttribute(wanted, parent.names());
     }
 
-    private static boolean isSpelledAlike(String one, String other) {
-        return StringUtils.replaceChars(one, "_-", "").equalsIgnoreCase(StringUtils.replaceChars(other, "_-", ""));
-    }
-
-    /** Points out a wrong type, which only the quotes around the value would show. */
-    private static String wrongType(Set<String> values, Key key) {
+    /** Points out a wrong type, which only the quotes around the value would show, or a value in another case. */
+    private static String nearMiss(Set<String> values, Key key) {
         if (key.conditions().needsNumber() && values.stream().allMatch(value -> value.startsWith("\""))) {
-            return "; it was sent as a String, and only a Number can match";
+            return NearMiss.hint("it was sent as a String, and only a Number can match");
         }
         return key.conditions().needsString() && values.stream().allMatch(NumberUtils::isParsable)
-                ? "; it was sent as a Number, and only a String can match"
-                : "";
+                ? NearMiss.hint("it was sent as a Number, and only a String can match")
+                : key.conditions().nearMiss(values);
     }
 
     private static Set<String> valuesAt(Element document, List<String> steps) {
@@ -110,10 +100,6 @@ final class Alternative {
             return "missing";
         }
         return quote(values.size() == 1 ? values.iterator().next() : values);
-    }
-
-    private static String quote(Object text) {
-        return StringUtils.abbreviate(text.toString(), MAX_QUOTE);
     }
 
     private static final class Node {

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.filter;
 
+import dev.polyqueue.api.NearMiss;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ final class Conditions {
     private static final String ANYTHING_BUT = "anything-but";
     private static final String WILDCARD = "wildcard";
     private static final int MAX_WILDCARDS = 3;
+    private static final int MAX_COMPARED_VALUES = 10;
 
     /** The name of the only field in the rules and events that Event Ruler gets. */
     private static final String FIELD = "v";
@@ -71,6 +73,28 @@ final class Conditions {
     /** Whether the conditions are a list of strings. */
     boolean needsString() {
         return array.valueStream().allMatch(JsonNode::isString);
+    }
+
+    /** The {@link NearMiss} hint for the first of a few strings that almost meets a condition; empty if none does. */
+    String nearMiss(Set<String> values) {
+        return values.stream()
+                .filter(value -> value.startsWith("\""))
+                .limit(MAX_COMPARED_VALUES)
+                .map(value -> value.substring(1, value.length() - 1))
+                .flatMap(text -> array.valueStream().map(condition -> nearMiss(text, condition)))
+                .filter(hint -> !hint.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String nearMiss(String text, JsonNode condition) {
+        if (condition.has("prefix")) {
+            return NearMiss.ofPrefix(text, condition.path("prefix").stringValue());
+        }
+        if (condition.has("suffix")) {
+            return NearMiss.ofSuffix(text, condition.path("suffix").stringValue());
+        }
+        return condition.isString() ? NearMiss.ofValue(text, condition.stringValue()) : "";
     }
 
     int size() {

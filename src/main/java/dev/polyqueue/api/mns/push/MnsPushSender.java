@@ -1,5 +1,6 @@
 package dev.polyqueue.api.mns.push;
 
+import dev.polyqueue.api.NearMiss;
 import dev.polyqueue.api.mns.Ids;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.message.MessageContent;
@@ -12,6 +13,7 @@ import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.push.PushClient;
 import dev.polyqueue.platform.push.PushLog;
@@ -21,6 +23,7 @@ import dev.polyqueue.platform.push.SigningKeyService;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +63,19 @@ class MnsPushSender implements PushSender {
     @Override
     public Provider provider() {
         return Provider.ALIBABA;
+    }
+
+    @Override
+    public Optional<String> whySkipped(Topic topic, Subscription subscription, Publication.Draft draft) {
+        String tag = draft.tag();
+        if (subscription.wants(tag)) {
+            return Optional.empty();
+        }
+        String wanted = Objects.requireNonNull(subscription.definition().tag());
+        return Optional.of("its filter tag \"" + wanted + "\" does not match: "
+                + (tag == null
+                        ? "the message has no tag"
+                        : "the message's tag is \"" + tag + '"' + NearMiss.ofValue(tag, wanted)));
     }
 
     /** Refuses a message without a group for a FIFO queue (management contract section 7). */

@@ -20,6 +20,7 @@ import dev.polyqueue.api.oci.validation.DetailsReader;
 import dev.polyqueue.api.oci.web.OciHandlerMapping;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
+import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
@@ -31,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -121,12 +123,27 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
     }
 
     @Override
+    public String groupId(Queue queue, ConsumerGroup consumerGroup) {
+        return new OciConsumerGroup(new OciQueue(queue), consumerGroup).id();
+    }
+
+    @Override
     public AttributeFilter filter(String text) {
         try {
             return filters.compile(text);
         } catch (InvalidFilterException invalid) {
             throw new InvalidRequestException(String.valueOf(invalid.getMessage()));
         }
+    }
+
+    @Override
+    public Optional<String> whySkipped(ConsumerGroup consumerGroup, Attributes attributes) {
+        if (!consumerGroup.enabled()) {
+            return Optional.of("it is disabled");
+        }
+        return Optional.ofNullable(consumerGroup.filter())
+                .flatMap(filter -> filters.explainMismatch(filter, attributes)
+                        .map(mismatch -> "its filter `" + filter + "` does not match: " + mismatch));
     }
 
     @Override

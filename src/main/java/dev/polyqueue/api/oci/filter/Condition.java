@@ -1,5 +1,6 @@
 package dev.polyqueue.api.oci.filter;
 
+import dev.polyqueue.api.NearMiss;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -12,8 +13,25 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface Condition extends AttributeFilter {
 
+    /** A condition that combines others. */
+    sealed interface Junction extends Condition {
+
+        List<Condition> parts();
+    }
+
+    /** A condition on one attribute. */
+    sealed interface OnAttribute extends Condition {
+
+        String key();
+
+        /** The {@link NearMiss} hint for a value that does not meet the condition; empty if there is none. */
+        default String nearMiss(String value) {
+            return "";
+        }
+    }
+
     /** True if at least one part is true. */
-    record Or(List<Condition> parts) implements Condition {
+    record Or(List<Condition> parts) implements Junction {
 
         @Override
         public boolean selects(Attributes attributes) {
@@ -27,7 +45,7 @@ sealed interface Condition extends AttributeFilter {
     }
 
     /** True if all parts are true. */
-    record And(List<Condition> parts) implements Condition {
+    record And(List<Condition> parts) implements Junction {
 
         @Override
         public boolean selects(Attributes attributes) {
@@ -50,7 +68,7 @@ sealed interface Condition extends AttributeFilter {
     }
 
     /** True if the attribute is present, even if empty. */
-    record Present(String key) implements Condition {
+    record Present(String key) implements OnAttribute {
 
         @Override
         public boolean selects(Attributes attributes) {
@@ -59,37 +77,52 @@ sealed interface Condition extends AttributeFilter {
     }
 
     /** True if the value begins with a text. */
-    record Prefix(String key, String text) implements Condition {
+    record Prefix(String key, String text) implements OnAttribute {
 
         @Override
         public boolean selects(Attributes attributes) {
             String value = value(attributes, key);
             return value != null && value.startsWith(text);
         }
+
+        @Override
+        public String nearMiss(String value) {
+            return NearMiss.ofPrefix(value, text);
+        }
     }
 
     /** True if the value ends with a text. */
-    record Suffix(String key, String text) implements Condition {
+    record Suffix(String key, String text) implements OnAttribute {
 
         @Override
         public boolean selects(Attributes attributes) {
             String value = value(attributes, key);
             return value != null && value.endsWith(text);
         }
+
+        @Override
+        public String nearMiss(String value) {
+            return NearMiss.ofSuffix(value, text);
+        }
     }
 
     /** True if the value equals a text or, if {@code equal} is false, differs from it. */
-    record TextComparison(String key, boolean equal, String text) implements Condition {
+    record TextComparison(String key, boolean equal, String text) implements OnAttribute {
 
         @Override
         public boolean selects(Attributes attributes) {
             String value = value(attributes, key);
             return value != null && value.equals(text) == equal;
         }
+
+        @Override
+        public String nearMiss(String value) {
+            return NearMiss.ofValue(value, text);
+        }
     }
 
     /** Compares the value with a number. A value that is not a number satisfies only {@code !=}. */
-    record NumberComparison(String key, Relation relation, Decimal number) implements Condition {
+    record NumberComparison(String key, Relation relation, Decimal number) implements OnAttribute {
 
         @Override
         public boolean selects(Attributes attributes) {
@@ -99,6 +132,11 @@ sealed interface Condition extends AttributeFilter {
             }
             Decimal decimal = Decimal.of(value);
             return decimal == null ? relation == Relation.NOT_EQUAL : relation.holds(decimal.compareTo(number));
+        }
+
+        @Override
+        public String nearMiss(String value) {
+            return Decimal.of(value) == null ? NearMiss.hint("only a plain number such as 1000 or -2.5 can match") : "";
         }
     }
 

@@ -1,11 +1,16 @@
 package dev.polyqueue.api.oci.filter;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.oci.filter.grammar.FilterLexer;
 import dev.polyqueue.api.oci.filter.grammar.FilterParser;
 import dev.polyqueue.api.oci.filter.grammar.FilterParser.ExpressionContext;
 import dev.polyqueue.engine.message.AttributeFilter;
+import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.queue.Provider;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonTokenStream;
 import org.antlr.v4.runtime.DefaultErrorStrategy;
@@ -20,6 +25,13 @@ public final class FilterLanguage implements AttributeFilter.Language {
     /** Maximum length of a filter in code points. */
     public static final int MAX_LENGTH = 256;
 
+    private static final int MAX_CACHED_FILTERS = 10_000;
+
+    private final LoadingCache<String, AttributeFilter> compiled = Caffeine.newBuilder()
+            .maximumSize(MAX_CACHED_FILTERS)
+            .executor(Runnable::run)
+            .build(text -> Objects.<AttributeFilter>requireNonNullElse(parse(text), AttributeFilter.ALL));
+
     @Override
     public Provider provider() {
         return Provider.OCI;
@@ -32,8 +44,14 @@ public final class FilterLanguage implements AttributeFilter.Language {
      */
     @Override
     public AttributeFilter compile(String text) {
-        Condition condition = parse(text);
-        return condition == null ? AttributeFilter.ALL : condition;
+        return compiled.get(text);
+    }
+
+    /** Says why a valid filter does not select a message, such as {@code the attribute team is missing}; empty if it does. */
+    public Optional<String> explainMismatch(String text, Attributes attributes) {
+        return compile(text) instanceof Condition condition && !condition.selects(attributes)
+                ? Optional.of(Mismatch.explain(condition, attributes))
+                : Optional.empty();
     }
 
     /** Whether a filter reads an attribute's value as a number. */

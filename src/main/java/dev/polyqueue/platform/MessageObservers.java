@@ -1,4 +1,4 @@
-package dev.polyqueue.admin.testtools.history;
+package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
@@ -13,55 +13,63 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 
-/** Forwards every event to two observers. */
-record MessageObservers(MessageObserver first, MessageObserver second) implements MessageObserver {
+/** Forwards every event to all observers. */
+record MessageObservers(List<MessageObserver> observers) implements MessageObserver {
 
     @Override
     public void sent(Queue queue, List<RoutedMessage> messages, List<SentMessage> results) {
-        first.sent(queue, messages, results);
-        second.sent(queue, messages, results);
+        for (MessageObserver observer : observers) {
+            observer.sent(queue, messages, results);
+        }
     }
 
     @Override
     public void polled(Receive request) {
-        first.polled(request);
-        second.polled(request);
+        for (MessageObserver observer : observers) {
+            observer.polled(request);
+        }
     }
 
     @Override
     public void received(Receive request, List<Delivery> deliveries) {
-        first.received(request, deliveries);
-        second.received(request, deliveries);
+        for (MessageObserver observer : observers) {
+            observer.received(request, deliveries);
+        }
     }
 
     @Override
     public void deleted(Queue queue, List<Receipt> receipts, List<Settled> results) {
-        first.deleted(queue, receipts, results);
-        second.deleted(queue, receipts, results);
+        for (MessageObserver observer : observers) {
+            observer.deleted(queue, receipts, results);
+        }
     }
 
     @Override
     public void visibilityChanged(Queue queue, List<VisibilityChange> changes, List<Settled> results) {
-        first.visibilityChanged(queue, changes, results);
-        second.visibilityChanged(queue, changes, results);
+        for (MessageObserver observer : observers) {
+            observer.visibilityChanged(queue, changes, results);
+        }
     }
 
     @Override
     public void expired(long queueId, List<Long> ids) {
-        first.expired(queueId, ids);
-        second.expired(queueId, ids);
+        for (MessageObserver observer : observers) {
+            observer.expired(queueId, ids);
+        }
     }
 
     @Override
     public void deadLettered(
             Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids, List<Long> newIds) {
-        first.deadLettered(queue, from, target, ids, newIds);
-        second.deadLettered(queue, from, target, ids, newIds);
+        for (MessageObserver observer : observers) {
+            observer.deadLettered(queue, from, target, ids, newIds);
+        }
     }
 
     @Override
     public void moved(Queue source, List<Moved> messages) {
-        first.moved(source, messages);
-        second.moved(source, messages);
+        for (MessageObserver observer : observers) {
+            observer.moved(source, messages);
+        }
     }
 }

@@ -1,13 +1,13 @@
-package dev.polyqueue.admin.console.topic;
+package dev.polyqueue.admin.console.delivery;
 
 /**
- * The outcomes of a subscription's messages on this server since it started.
+ * The outcomes of a subscription's or consumer group's messages on this server since it started.
  *
  * @param skipped how many did not match its filter, were published before it was confirmed, or were not sent
  *     because of its protocol, such as {@code sms}
  * @param failed how many were dropped or dead-lettered after their last attempt
  */
-record DeliveryCounts(long delivered, long skipped, long failed) {
+public record DeliveryCounts(long delivered, long skipped, long failed) {
 
     static final DeliveryCounts NONE = new DeliveryCounts(0, 0, 0);
 

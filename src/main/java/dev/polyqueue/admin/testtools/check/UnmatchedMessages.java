@@ -1,0 +1,61 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.EventType;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageEvent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds the messages that no consumer group or subscription got. It reads the history on demand, so that no sender waits
+ * while a filter is explained.
+ */
+@Component
+@ConditionalOnTestTools
+final class UnmatchedMessages {
+
+    private static final int MAX_SOURCES = 10;
+
+    private final History history;
+    private final MessageTexts texts;
+
+    UnmatchedMessages(History history, MessageTexts texts) {
+        this.history = history;
+        this.texts = texts;
+    }
+
+    /** Returns one example since the last reset for each queue and topic: the first near miss, or else the first. */
+    List<MessageEvent> examples(Set<String> accounts) {
+        return history.sinceReset(accounts).stream()
+                .filter(UnmatchedMessages::isUnmatched)
+                .collect(
+                        Collectors.groupingBy(UnmatchedMessages::queueOrTopic, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .limit(MAX_SOURCES)
+                .map(events ->
+                        texts.nearFilterMisses(events.stream()).findFirst().orElse(events.get(0)))
+                .toList();
+    }
+
+    /** A topic without subscriptions skips nothing, and is usual in the test of a producer. */
+    private static boolean isUnmatched(MessageEvent event) {
+        return event.source() instanceof InTopic in
+                ? event.isNotSelected()
+                        && in.subscriptions().size()
+                                == in.topic().subscriptions().size()
+                : event.type() == EventType.DROPPED;
+    }
+
+    private static Object queueOrTopic(MessageEvent event) {
+        return event.source() instanceof InQueue in
+                ? in.queue().key()
+                : ((InTopic) event.source()).topic().key();
+    }
+}

@@ -1,0 +1,179 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.aliyun.mns.model.RawTopicMessage;
+import dev.polyqueue.admin.testtools.CreatedAccount;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+
+/** What the console shows of OCI's consumer groups and MNS's tags and statuses. */
+@Slow
+class FiltersBrowserIT {
+
+    private static final String QUEUES = """
+            oci:
+              compartmentId: shop
+              queues:
+                - displayName: audit
+                - displayName: expenses
+                  capabilities: [{type: CONSUMER_GROUPS, isPrimaryConsumerGroupEnabled: false}]
+                  consumerGroups:
+                    - {displayName: executives, filter: ':team = "exec-expenses"'}
+                    - {displayName: large, filter: ':amount >= 1000'}
+            mns:
+              queues: [{name: mails}]
+              topics:
+                - name: news
+                  subscriptions: [{name: urgent-only, Endpoint: 'acs:mns:cn-local:1:queues/mails', FilterTag: urgent}]
+            """;
+
+    private static ConsolePages pages;
+
+    private final CreatedAccount test = CreatedAccount.with(QUEUES);
+    private final String account = "?account=" + test.tools.number;
+
+    @BeforeAll
+    static void start() {
+        pages = new ConsolePages(TestServer.shared());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (pages != null) {
+            pages.close();
+        }
+    }
+
+    @AfterEach
+    void closeClients() {
+        test.close();
+    }
+
+    private void openQueue(String name) {
+        pages.open(account);
+        pages.see(By.linkText(name)).click();
+    }
+
+    @Test
+    void droppedMessagesStandOutOnEveryScreen() {
+        test.put(test.ocid("audit"), "waiting");
+        for (int i = 0; i < 6; i++) {
+            test.put(test.ocid("expenses"), "lunch " + i, Map.of("team", "Exec-expenses"));
+        }
+
+        pages.open("diagram" + account);
+        pages.seeTexts(".node.alarming .aside", "6 dropped");
+        pages.picture("dropped-diagram");
+        pages.open(account);
+        pages.seeTexts(".queues a.row", "expenses", "audit", "mails");
+        pages.picture("dropped-queues");
+
+        test.put(test.ocid("expenses"), "dinner", Map.of("team", "exec-expenses"));
+        pages.see(By.linkText("6 dropped")).click();
+        pages.seeText("6 messages dropped");
+        pages.seeText("near miss: it differs from \"exec-expenses\" only in case");
+        pages.seeTexts(
+                ".groups .narrow", "0 matched" + "7 skipped", "1 matched" + "6 skipped", "0 matched" + "7 skipped");
+        pages.picture("dropped-groups");
+
+        pages.see(By.linkText("The latest")).click();
+        pages.see(By.xpath("//dt[.='Reason']"));
+        pages.seeText("lunch 5");
+        pages.picture("dropped-tail");
+    }
+
+    @Test
+    void aQueueOpensOnAnEnabledGroupAndTheDisabledOneCanStillBeChosen() {
+        test.put(test.ocid("expenses"), "dinner", Map.of("team", "exec-expenses"));
+
+        openQueue("expenses");
+        pages.see(By.linkText("dinner")).click();
+        pages.seeText("skipped by large");
+        pages.picture("enabled-group");
+
+        openQueue("expenses");
+        pages.fill("Consumer group", "Primary Consumer Group (disabled)");
+        pages.seeText("This consumer group is disabled");
+        pages.picture("disabled-group");
+    }
+
+    @Test
+    void aGroupsOcidCanBeCopied() {
+        openQueue("expenses");
+        pages.see(By.linkText("Consumer groups")).click();
+        pages.browser.driver().executeScript("navigator.clipboard.writeText = async text => { window.copied = text; }");
+        pages.see(By.cssSelector("[aria-label='Copy the OCID of large']")).click();
+
+        String copied = String.valueOf(pages.browser.driver().executeScript("return window.copied"));
+        assertThat(copied).startsWith("ocid1.");
+        test.put(test.ocid("expenses"), "server", Map.of("amount", "5000"));
+        assertThat(test.tools
+                        .get("events?queue=expenses&consumerGroup=" + copied)
+                        .at("/events/0/consumerGroup")
+                        .asString(""))
+                .isEqualTo("large");
+    }
+
+    @Test
+    void theSendFormShowsWhichGroupsGotTheMessageAndWhyTheOthersDidNot() {
+        openQueue("expenses");
+        pages.see(By.linkText("Send message")).click();
+        pages.fill("Body", "server");
+        pages.press("+ Add an attribute");
+        pages.fill("Name of attribute 1", "Amount");
+        pages.fill("Value of attribute 1", "5000");
+        pages.press("Send");
+        pages.seeText("The message was dropped");
+        pages.seeTexts(".outcomes .happening", "Skipped", "Skipped", "Skipped");
+        assertThat(pages.texts(".outcomes .note")).first().isEqualTo("it is disabled");
+        assertThat(pages.texts(".outcomes .note")).last().asString().endsWith("near miss: the message has Amount");
+        pages.seeText("The latest was skipped");
+        pages.picture("send-dropped");
+
+        pages.fill("Name of attribute 1", "amount");
+        pages.press("Send");
+        pages.seeTexts(".outcomes .happening", "Skipped", "Skipped", "Matched");
+        pages.picture("send-matched");
+        pages.see(By.linkText("Show it")).click();
+        pages.seeTexts("article.message header h2", "Visible");
+    }
+
+    @Test
+    void mnsHasItsOwnStatusesAndShowsMessagesThatNoTagMatched() {
+        test.sendToMns("mails", "first");
+        test.receiveFromMns("mails");
+        test.sendToMns("mails", "second");
+        RawTopicMessage message = new RawTopicMessage();
+        message.setMessageBody("storm");
+        message.setMessageTag("Urgent");
+        test.mns.getTopicRef("news").publishMessage(message);
+
+        openQueue("mails");
+        pages.seeTexts(".tabs a:has(.mark)", "Active1", "Inactive1", "Delayed0");
+        pages.seeTexts(".list td.state .unseen", "Active", "Inactive");
+        pages.see(By.linkText("second")).click();
+        pages.seeTexts("article.message header h2", "Active");
+        pages.picture("mns-statuses");
+        pages.open(account + "&api=MNS");
+        pages.seeTexts("th.number .sort", "Active", "Inactive", "Delayed", "Oldest");
+
+        pages.open("topics" + account);
+        pages.seeText("1 message went to no subscription");
+        pages.picture("unmatched-topics");
+        pages.see(By.linkText("news")).click();
+        pages.press("Publish message");
+        pages.fill("Body", "flood");
+        pages.fill("Tag", "URGENT");
+        pages.press("Publish");
+        pages.seeText("near miss: it differs from \"urgent\" only in case");
+        pages.seeText("2 messages went to no subscription");
+        pages.picture("unmatched-topic");
+    }
+}

@@ -1,0 +1,224 @@
+package dev.polyqueue.admin.testtools;
+
+import static dev.polyqueue.admin.testtools.Replies.failure;
+import static dev.polyqueue.admin.testtools.Replies.values;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.aliyun.mns.model.RawTopicMessage;
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Messages that a filter keeps from a consumer group or a subscription, in events, checks, warnings and counts. */
+class UnmatchedMessagesIT {
+
+    private static final String QUEUES = """
+            sqs:
+              queues: [{name: invoices}]
+            oci:
+              compartmentId: shop
+              queues:
+                - displayName: expenses
+                  deadLetterQueueDeliveryCount: 2
+                  capabilities: [{type: CONSUMER_GROUPS, isPrimaryConsumerGroupEnabled: false}]
+                  consumerGroups: [{displayName: executives, filter: ':team = "exec-expenses"'}]
+                - displayName: bills
+                  capabilities: [{type: CONSUMER_GROUPS}]
+                  consumerGroups:
+                    - {displayName: large, filter: ':amount >= 1000'}
+                    - {displayName: paused, isEnabled: false}
+            mns:
+              queues: [{name: mails}]
+              topics:
+                - name: news
+                  subscriptions: [{name: urgent-only, Endpoint: 'acs:mns:cn-local:1:queues/mails', FilterTag: urgent}]
+                - name: unread
+            """;
+
+    private static final String WRONG_CASE = "executives: its filter `:team = \"exec-expenses\"` does not match: the"
+            + " attribute team is \"Exec-expenses\"; near miss: it differs from \"exec-expenses\" only in case;"
+            + " Primary Consumer Group: it is disabled";
+    private static final String MISSPELLED = "its filter `:amount >= 1000` does not match: the attribute amount is"
+            + " missing; near miss: the message has Amount";
+
+    private final CreatedAccount test = CreatedAccount.with(QUEUES);
+    private final TestAccount tools = test.tools;
+
+    @AfterEach
+    void closeClients() {
+        test.close();
+    }
+
+    private void putExpense(String team) {
+        test.put(test.ocid("expenses"), "lunch", Map.of("team", team));
+    }
+
+    private void putBill(String attribute, String value) {
+        test.put(test.ocid("bills"), "server", Map.of(attribute, value));
+    }
+
+    private void publish(String topic, String tag) {
+        RawTopicMessage message = new RawTopicMessage();
+        message.setMessageBody("storm");
+        message.setMessageTag(tag);
+        test.mns.getTopicRef(topic).publishMessage(message);
+    }
+
+    private String missed(String query) {
+        return failure(tools.get("events?atLeast=1&" + query), 408, "Timeout");
+    }
+
+    private List<String> warnings() {
+        return texts(tools.get("warnings").at("/warnings"), "");
+    }
+
+    private static List<String> texts(JsonNode array, String pointer) {
+        return array.valueStream().map(each -> each.at(pointer).asString("")).toList();
+    }
+
+    @Test
+    void aDroppedEventQuotesTheFilterAndPointsOutAValueInAnotherCase() {
+        putExpense("Exec-expenses");
+
+        assertThat(values(tools.get("events?queue=expenses&type=dropped"), "reason"))
+                .containsExactly(WRONG_CASE);
+    }
+
+    @Test
+    void aSentEventSaysWhyEnabledGroupsSkippedTheMessage() {
+        putBill("Amount", "5000");
+        putBill("amount", "5000");
+
+        assertThat(values(tools.get("events?queue=bills"), "reason"))
+                .containsExactly("skipped by large: " + MISSPELLED, "");
+    }
+
+    @Test
+    void everyKindOfFailedCheckExplainsADroppedMessageOnce() {
+        putExpense("Exec-expenses");
+        putExpense("Exec-expenses");
+
+        assertThat(List.of(
+                        tools.get("events?queue=expenses&type=sent&atLeast=1"),
+                        tools.get("events?queue=expenses&consumerGroup=executives&type=received&atLeast=1"),
+                        tools.get("events?queue=invoices&atLeast=1"),
+                        tools.get("requests?action=DeleteMessage&atLeast=1"),
+                        tools.post("clock/advance-until-dead-lettered", "{\"queue\":\"expenses\",\"wait\":\"10ms\"}")))
+                .allSatisfy(reply -> assertThat(reply.at("/detail").asString(""))
+                        .containsOnlyOnce("\"lunch\" was dropped, because no consumer group of expenses selects it ("
+                                + WRONG_CASE + ")"));
+    }
+
+    @Test
+    void aFailedCheckPointsOutAMisspelledAttributeAlthoughAnotherGroupGotTheMessage() {
+        putBill("Amount", "5000");
+
+        for (String query : List.of(
+                "queue=bills&consumerGroup=large&type=sent",
+                "queue=bills&type=deleted",
+                "queue=bills&type=sent&body=other",
+                "queue=invoices")) {
+            assertThat(missed(query))
+                    .contains("\"server\" was skipped by bills (consumer group large) (" + MISSPELLED + ")")
+                    .doesNotContain("paused");
+        }
+        assertThat(missed("queue=bills&consumerGroup=paused"))
+                .contains("was skipped by bills (consumer group paused) (it is disabled)");
+        assertThat(warnings()).as("the message is not lost").isEmpty();
+    }
+
+    @Test
+    void aNearMissIsNotHiddenAmongMessagesThatTheFilterIsMeantToSkip() {
+        for (String team : List.of("sales", "Exec-expenses", "legal", "support")) {
+            putExpense(team);
+        }
+
+        assertThat(missed("queue=expenses&type=sent")).contains(WRONG_CASE, "(likewise 2 others)");
+        assertThat(warnings()).singleElement().asString().contains(WRONG_CASE);
+    }
+
+    @Test
+    void aQueueThatDropsMessagesGetsOneWarningUntilTheReset() {
+        putExpense("exec-expenses");
+        assertThat(warnings()).isEmpty();
+
+        for (int i = 0; i < 2; i++) {
+            putExpense("Exec-expenses");
+            assertThat(warnings())
+                    .singleElement()
+                    .asString()
+                    .endsWith("was dropped, because no consumer group of expenses selects it (" + WRONG_CASE + ").");
+        }
+
+        assertThat(tools.post("reset", "").status()).isLessThan(300);
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void theConsoleCountsDroppedMatchedAndSkippedMessagesAndRanksTheQueueFirst() {
+        putBill("amount", "1");
+        putExpense("Exec-expenses");
+        putExpense("sales");
+        assertThat(texts(tools.get("queues?sort=worst&empty=false").at("/queues"), "/name"))
+                .startsWith("expenses");
+
+        putExpense("exec-expenses");
+        tools.post("queues/expenses/purge?api=OCI", "");
+
+        JsonNode queue = tools.get("queues/expenses?api=OCI").body();
+        assertThat(queue.path("dropped").intValue()).isEqualTo(2);
+        assertThat(queue.path("groups")
+                        .valueStream()
+                        .filter(group -> group.has("id"))
+                        .map(group -> "%s %s %s"
+                                .formatted(
+                                        group.path("displayName").stringValue(),
+                                        group.path("matched"),
+                                        group.path("skipped"))))
+                .containsExactly("Primary Consumer Group 0 3", "executives 1 2");
+    }
+
+    @Test
+    void anMnsTagInAnotherCaseIsPointedOutWarnedOfAndCounted() {
+        publish("unread", "urgent");
+        publish("news", "urgent");
+        assertThat(warnings()).isEmpty();
+        publish("news", "Urgent");
+
+        String reason = "its filter tag \"urgent\" does not match: the message's tag is \"Urgent\"; near miss: it"
+                + " differs from \"urgent\" only in case";
+        assertThat(values(tools.get("events?topic=news&type=skipped"), "reason"))
+                .containsExactly(reason);
+        assertThat(missed("queue=mails&type=deleted")).containsOnlyOnce(reason);
+        assertThat(warnings())
+                .singleElement()
+                .asString()
+                .endsWith("went to no subscription of topic news (" + reason + ").");
+        JsonNode topic = tools.get("topics/news?api=MNS").body();
+        assertThat(topic.path("unmatched").intValue()).isOne();
+        assertThat(topic.at("/subscriptions/0/counts/skipped").intValue()).isOne();
+    }
+
+    @Test
+    void snsWarnsOnlyIfAllSubscriptionsSkipAMessage() {
+        Sns sns = Sns.on(TestServer.shared(), tools.number);
+        String topic = sns.topic("orders", Map.of());
+        String other = sns.topic("returns", Map.of());
+        for (String each : List.of(topic, other)) {
+            sns.subscribe(each, "sqs", sns.queue(), Map.of("FilterPolicy", "{\"color\": [\"red\"]}"));
+        }
+        sns.subscribe(other, "sqs", sns.queue(), Map.of());
+        sns.publish(topic, "Hello");
+        sns.publish(other, "Hello");
+
+        assertThat(warnings())
+                .filteredOn(warning -> warning.contains("went to no subscription"))
+                .singleElement()
+                .asString()
+                .contains("of topic orders (its filter policy does not match: the message has no attributes)");
+    }
+}
