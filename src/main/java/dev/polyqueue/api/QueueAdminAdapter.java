@@ -1,6 +1,5 @@
 package dev.polyqueue.api;
 
-import java.util.Comparator;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Attributes;
@@ -12,6 +11,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

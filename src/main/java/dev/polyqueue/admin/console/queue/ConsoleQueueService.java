@@ -1,8 +1,5 @@
 package dev.polyqueue.admin.console.queue;
 
-import java.util.stream.Stream;
-import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.catalog.QueueApi;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
@@ -14,11 +11,13 @@ import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.admin.console.queue.QueueOrder.Position;
 import dev.polyqueue.admin.console.task.TaskView;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.QueueEditor;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -36,6 +35,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -146,7 +146,8 @@ class ConsoleQueueService {
     }
 
     private CompletableFuture<List<ConsumerGroupView>> consumerGroups(Queue queue) {
-        List<ConsumerGroup> owners = apis.of(queue) instanceof ConsumerGroupActions api ? api.sortedGroups(queue) : queue.consumerGroups();
+        List<ConsumerGroup> owners =
+                apis.of(queue) instanceof ConsumerGroupActions api ? api.sortedGroups(queue) : queue.consumerGroups();
         List<CompletableFuture<ConsumerGroupView>> groups = owners.stream()
                 .flatMap(owner -> Stream.concat(Stream.of(owner), queue.deadLetterGroup(owner).stream()))
                 .map(group -> counts.ofGroup(queue, group, COUNT_TIMEOUT)
