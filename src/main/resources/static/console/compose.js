@@ -1,7 +1,7 @@
 import { Component, createRef } from './preact.module.js';
 import { QueueApi } from './api.js';
 import { content, decoded, encoded } from './body.js';
-import { mark, tags } from './elements.js';
+import { mark, reveal, tags } from './elements.js';
 import { size } from './format.js';
 import { indented } from './json.js';
 import { address, IMPORT } from './route.js';
@@ -144,7 +144,7 @@ export class ComposePanel extends Component {
           sent && span({ role: 'status' }, `Sent${sent.source === queue ? '' : ` to ${sent.source.key}`}. ${ORIGINALS[sent.original] ?? ''} `,
             sent.key && a({ href: address({ queue: sent.source, message: sent.key, filters: { group: outcomes?.find(({ reason }) => !reason)?.name } }) },
               'Show it')))),
-      div({ role: 'status' }, outcomes && ol({ class: 'life outcomes', 'aria-label': 'Consumer groups' }, outcomes.map(outcome))));
+      div({ role: 'status' }, outcomes && ol({ class: 'life outcomes', 'aria-label': 'Consumer groups', ref: reveal }, outcomes.map(outcome))));
   }
 
   /** Lets the user choose the destination of an edited message, and whether to delete the original. */

@@ -5,7 +5,7 @@ import { addressInTail } from './entries.js';
 import { messages } from './format.js';
 import { address } from './route.js';
 
-const { a, div, p } = tags;
+const { a, div, li, p, ul } = tags;
 
 /** @typedef {{ latest?: Schemas['TailEntry'] }} DroppedState */
 
@@ -42,6 +42,19 @@ export class DroppedNotice extends Component {
     return div({ class: 'notice dropped' },
       p({ class: 'alarm' }, mark('dead'), `${messages(queue.dropped)} dropped since this server started, because no `,
         a({ href: address({ queue, filters: { view: 'groups' } }) }, 'consumer group'), ` selected ${queue.dropped === 1 ? 'it' : 'them'}.`),
-      latest && p(a({ href: addressInTail(latest) }, 'The latest'), ` was skipped by ${latest.event.reason}.`));
+      latest && p(a({ href: addressInTail(latest) }, 'The latest'), ' was skipped by:'),
+      latest && ul(byGroup(latest.event.reason, queue).map(line => li(line))));
   }
+}
+
+/**
+ * Splits an event's reason into one line for each consumer group.
+ *
+ * @param {string} reason
+ * @param {Queue} queue
+ */
+function byGroup(reason, { groups }) {
+  const startsLine = clause => groups.some(({ displayName }) => clause.startsWith(`${displayName}: `));
+  return reason.split('; ').reduce((lines, clause) =>
+    lines.length === 0 || startsLine(clause) ? [...lines, clause] : [...lines.slice(0, -1), `${lines.at(-1)}; ${clause}`], []);
 }

@@ -91,6 +91,11 @@ export class SearchField extends Component {
   }
 }
 
+/** As a `ref`, scrolls a new element into view, such as a tab that a phone has no room for. */
+export function reveal(element) {
+  element?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+}
+
 /** A column heading that only screen readers get. */
 export function unseenHead(name, kind = '') {
   return th({ class: kind }, span({ class: 'unseen' }, name));

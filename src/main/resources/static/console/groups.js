@@ -85,18 +85,20 @@ export class ConsumerGroups extends Component {
   list(groups) {
     const { queue } = this.props;
     return [table({ class: 'groups' },
-      thead(tr(th('Name'), th('Filter'), ['Matched', 'Skipped'].map(name => th({ class: 'number wide' }, name)),
+      thead(tr(th('Name'), th({ class: 'wide' }, 'Filter'), ['Matched', 'Skipped'].map(name => th({ class: 'number wide' }, name)),
         th({ class: 'number' }, 'Visible'), th({ class: 'number wide' }, 'In flight'), th({ class: 'number' }, 'Dead letters'), unseenHead('Actions'))),
       tbody(groups.map(group => {
         const dead = queue.groups.find(other => other.deadLettersOf === group.name);
         const messages = filters => address({ queue, filters });
+        const filter = () => group.filter ? code(group.filter) : small('All messages');
         return tr({ key: group.name },
           td({ class: 'name' }, a({ class: 'row', href: messages({ group: group.name }) }, groupName(group, queue)),
             !group.enabled && span({ class: 'tag' }, 'Disabled'),
             div(small({ class: 'address' }, code(`OCID …${group.id.slice(-OCID_CHARACTERS)}`),
               copyButton(group.id, `Copy the OCID of ${groupName(group, queue)}`))),
+            div({ class: 'narrow' }, filter()),
             div({ class: 'narrow' }, div(small(`${count(group.matched)} matched`)), div(small(`${count(group.skipped)} skipped`)))),
-          td(group.filter ? code(group.filter) : small('All messages')),
+          td({ class: 'wide' }, filter()),
           [group.matched, group.skipped].map(value => td({ class: `number wide ${value ? '' : 'zero'}` }, count(value))),
           td({ class: 'number' }, count(group.visible)),
           td({ class: 'number wide' }, count(group.inFlight)),

@@ -7,7 +7,7 @@ import { queueAddress } from './command.js';
 import { ComposePanel } from './compose.js';
 import { ask } from './dialog.js';
 import { DroppedNotice } from './dropped.js';
-import { copyButton, curves, mark, tags } from './elements.js';
+import { copyButton, curves, mark, reveal, tags } from './elements.js';
 import { Clock, count, messages, rate, Rates } from './format.js';
 import { ConsumerGroups, groupName } from './groups.js';
 import { ImportPanel } from './import.js';
@@ -172,7 +172,7 @@ export class QueueScreen extends Component {
           sources.length > 0 && button({ type: 'button', disabled: isMoving || !visible, onClick: this.redrive }, 'Redrive all'),
           button({ type: 'button', onClick: this.purge }, 'Purge'),
           button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'))),
-      queue.dropped > 0 && h(DroppedNotice, { queue }),
+      queue.dropped > 0 && this.props.route.message !== NEW && h(DroppedNotice, { queue }), // the send form gives its own reasons
       redrive && this.redriveProgress(redrive, isMoving),
       queue.tasks.filter(task => Date.parse(task.now) - Date.parse(task.progressed) < RECENT)
         .map(task => h(TaskNotice, { key: task.id, api: this.api, task, refresh: () => this.live?.now() })),
@@ -265,9 +265,4 @@ export class QueueScreen extends Component {
 function trigger(queue, { function: name, enabled, note, failure }) {
   const state = !enabled ? ' (disabled)' : note || failure?.recovered === false ? ' (failing)' : '';
   return a({ class: enabled && state ? 'alarm' : '', href: address({ queue, filters: { view: 'triggers' } }) }, name + state);
-}
-
-/** Scrolls a tab into view, since a phone cannot show all of them. */
-function reveal(tab) {
-  tab?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }

@@ -79,8 +79,9 @@ class FiltersBrowserIT {
         pages.see(By.linkText("6 dropped")).click();
         pages.seeText("6 messages dropped");
         pages.seeText("near miss: it differs from \"exec-expenses\" only in case");
+        assertThat(pages.texts(".dropped li")).hasSize(3);
         pages.seeTexts(
-                ".groups .narrow", "0 matched" + "7 skipped", "1 matched" + "6 skipped", "0 matched" + "7 skipped");
+                ".groups .narrow:last-child", "0 matched" + "7 skipped", "1 matched" + "6 skipped", "0 matched" + "7 skipped");
         pages.picture("dropped-groups");
 
         pages.see(By.linkText("The latest")).click();
@@ -134,7 +135,6 @@ class FiltersBrowserIT {
         pages.seeTexts(".outcomes .happening", "Skipped", "Skipped", "Skipped");
         assertThat(pages.texts(".outcomes .note")).first().isEqualTo("it is disabled");
         assertThat(pages.texts(".outcomes .note")).last().asString().endsWith("near miss: the message has Amount");
-        pages.seeText("The latest was skipped");
         pages.picture("send-dropped");
 
         pages.fill("Name of attribute 1", "amount");
