@@ -81,7 +81,10 @@ class FiltersBrowserIT {
         pages.seeText("near miss: it differs from \"exec-expenses\" only in case");
         assertThat(pages.texts(".dropped li")).hasSize(3);
         pages.seeTexts(
-                ".groups .narrow:last-child", "0 matched" + "7 skipped", "1 matched" + "6 skipped", "0 matched" + "7 skipped");
+                ".groups .narrow:last-child",
+                "0 matched" + "7 skipped",
+                "1 matched" + "6 skipped",
+                "0 matched" + "7 skipped");
         pages.picture("dropped-groups");
 
         pages.see(By.linkText("The latest")).click();
