@@ -141,7 +141,7 @@ export class ComposePanel extends Component {
         problem && p({ class: 'alarm', role: 'alert' }, problem),
         p({ class: 'actions' },
           button({ type: 'submit', class: 'main', disabled: sending || from && sent, title: 'Ctrl + Enter' }, 'Send'),
-          sent && span({ role: 'status' }, `Sent${sent.source === queue ? '' : ` to ${sent.source.key}`}. ${ORIGINALS[sent.original] ?? ''} `,
+          sent && span({ role: 'status' }, `Sent${sent.source.key === queue.key ? '' : ` to ${sent.source.key}`}. ${ORIGINALS[sent.original] ?? ''} `,
             sent.key && a({ href: address({ queue: sent.source, message: sent.key, filters: { group: outcomes?.find(({ reason }) => !reason)?.name } }) },
               'Show it')))),
       div({ role: 'status' }, outcomes && ol({ class: 'life outcomes', 'aria-label': 'Consumer groups', ref: reveal }, outcomes.map(outcome))));

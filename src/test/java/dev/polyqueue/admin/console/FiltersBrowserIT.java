@@ -133,17 +133,21 @@ class FiltersBrowserIT {
         pages.press("+ Add an attribute");
         pages.fill("Name of attribute 1", "Amount");
         pages.fill("Value of attribute 1", "5000");
+        pages.resize("light", 1280);
         pages.press("Send");
         pages.seeText("The message was dropped");
         pages.seeTexts(".outcomes .happening", "Skipped", "Skipped", "Skipped");
         assertThat(pages.texts(".outcomes .note")).first().isEqualTo("it is disabled");
         assertThat(pages.texts(".outcomes .note")).last().asString().endsWith("near miss: the message has Amount");
+        String isOnScreen = "return document.querySelector('.outcomes').getBoundingClientRect().bottom <= innerHeight";
+        assertThat(pages.browser.driver().executeScript(isOnScreen)).isEqualTo(true);
         pages.picture("send-dropped");
 
         pages.fill("Name of attribute 1", "amount");
         pages.press("Send");
         pages.seeTexts(".outcomes .happening", "Skipped", "Skipped", "Matched");
         pages.picture("send-matched");
+        pages.seeText("Sent. Show it");
         pages.see(By.linkText("Show it")).click();
         pages.seeTexts("article.message header h2", "Visible");
     }
