@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Order(1)
 class PagesIT {
 
-    private static final Set<String> RUN = Set.of("sh", "bash", "python");
+    private static final Set<String> RUN = Set.of("sh", "bash", "python", "js");
     /** The languages that snippets may have. Text diagrams and program output have none. */
     private static final Set<String> KNOWN = Set.of(
             "",
@@ -56,6 +56,13 @@ class PagesIT {
             "docs/guides/first-message.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
             "docs/guides/sns.md", List.of("Hello", "its filter policy does not match"),
             "docs/guides/moving-from-localstack.md", List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
+            "docs/guides/oci-queue.md",
+                    List.of(
+                            "\"content\": \"Hello\"",
+                            "Hello from Node",
+                            "primary: [\"lunch\",\"server\"]",
+                            "large: [\"server\"]",
+                            "dead: [\"server\"]"),
             "docs/guides/moving-from-elasticmq.md",
                     List.of(
                             "\"Body\": \"Hello\"",
@@ -122,12 +129,6 @@ class PagesIT {
                 new Recipe(snippet).run(url.substring(url.indexOf("://") + 3));
             }
         }
-    }
-
-    @ParameterizedTest
-    @MethodSource("pages")
-    void scriptsForNodeAreQuotesOrSayWhyTheyAreNotRun(Path page) {
-        assertThat(in(page, "js")).noneMatch(snippet -> snippet.notRun().isEmpty());
     }
 
     /** The examples are run as projects of their own, by {@code scripts/examples.sh}. Quotes may skip lines at {@code ...}. */

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Follows a documentation page as a reader would: runs its snippets in {@code sh}, {@code bash} and {@code python} in order
+ * Follows a documentation page as a reader would: runs its snippets in {@code sh}, {@code bash}, {@code python} and {@code js} in order
  * and in one directory, each with the variables that earlier ones have set. All must succeed. Snippets that are marked as
  * not to be run, or that need a program that is not installed, are skipped.
  *
@@ -30,6 +30,11 @@ public final class Walkthrough {
 
     private static final Set<String> SHELL = Set.of("sh", "bash");
     private static final String PYTHON = "python";
+    private static final String NODE = "js";
+
+    /** The SDKs that snippets can import, once {@code npm ci} has run in {@code clients/node}. */
+    private static final Path NODE_MODULES =
+            Path.of("clients", "node", "node_modules").toAbsolutePath();
 
     /** Commands that fail if a program is missing, with the pattern of snippets that need it. */
     private static final Map<String, Pattern> TOOLS = Map.of(
@@ -38,24 +43,31 @@ public final class Walkthrough {
             "curl --version", Pattern.compile("\\bcurl "),
             "docker --version", Pattern.compile("\\bdocker "),
             "jq --version", Pattern.compile("\\bjq "),
+            "node --version && test -d clients/node/node_modules", Pattern.compile("^node \n"),
             "python3 --version", Pattern.compile("\\bpython3? "),
             "python3 -c 'import boto3'", Pattern.compile("\\bimport boto3\\b"),
             "python3 -c 'import pytest; assert pytest.version_tuple >= (8,)'", Pattern.compile("\\bdef test_"));
 
     private static final Map<String, Boolean> INSTALLED = new ConcurrentHashMap<>();
 
-    /** Keeps all variables of a snippet for the next ones, whether exported or not. */
+    /** Keeps all variables and functions of a snippet for the next ones, whether exported or not. */
     private static final String IN_SHELL = """
             set -aeuo pipefail
             [ ! -f variables ] || . ./variables
             . "./$1"
-            export -p > variables
+            { export -p; declare -f; } > variables
             """;
 
     private static final String IN_PYTHON = """
             [ ! -f variables ] || . ./variables
             if grep -q '^def test_' "$1"; then exec python3 -m pytest -q -p pytest_polyqueue -p no:cacheprovider "$1"; fi
             exec python3 "$1"
+            """;
+
+    private static final String IN_NODE = """
+            [ ! -f variables ] || . ./variables
+            ln -sfn "$2" node_modules
+            exec node "$1"
             """;
 
     private static final String PYTEST_PLUGIN =
@@ -93,8 +105,9 @@ public final class Walkthrough {
     public Map<Snippet, String> run() {
         List<Snippet> wanted = Snippet.of(page).stream()
                 .filter(snippet -> snippet.notRun().isEmpty())
-                .filter(snippet ->
-                        SHELL.contains(snippet.language()) || snippet.language().equals(PYTHON))
+                .filter(snippet -> SHELL.contains(snippet.language())
+                        || snippet.language().equals(PYTHON)
+                        || snippet.language().equals(NODE))
                 .toList();
         assertThat(wanted).as("snippets of %s that can be run", page).isNotEmpty();
         Set<String> missing = new TreeSet<>();
@@ -111,13 +124,21 @@ public final class Walkthrough {
         return printed;
     }
 
+    /** @param script runs the snippet in the file {@code $1} */
+    private record Runner(String extension, String script) {}
+
     private String run(Snippet snippet, Path directory) {
-        boolean python = snippet.language().equals(PYTHON);
-        String file = "line-" + snippet.line() + (python ? ".py" : ".sh");
+        Runner runner = switch (snippet.language()) {
+            case PYTHON -> new Runner(".py", IN_PYTHON);
+            case NODE -> new Runner(".mjs", IN_NODE);
+            default -> new Runner(".sh", IN_SHELL);
+        };
+        String file = "line-" + snippet.line() + runner.extension();
         Path output = directory.resolve(file + ".out");
         try {
             Files.writeString(directory.resolve(file), replaced(snippet.code()));
-            ProcessBuilder builder = new ProcessBuilder("bash", "-c", python ? IN_PYTHON : IN_SHELL, "bash", file)
+            ProcessBuilder builder = new ProcessBuilder(
+                            "bash", "-c", runner.script(), "bash", file, NODE_MODULES.toString())
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
@@ -149,7 +170,11 @@ public final class Walkthrough {
     }
 
     private static Set<String> lacking(Snippet snippet) {
-        String code = snippet.language().equals(PYTHON) ? "python3 \n" + snippet.code() : snippet.code();
+        String code = switch (snippet.language()) {
+            case PYTHON -> "python3 \n" + snippet.code();
+            case NODE -> "node \n";
+            default -> snippet.code();
+        };
         return TOOLS.entrySet().stream()
                 .filter(tool -> tool.getValue().matcher(code).find())
                 .map(Map.Entry::getKey)

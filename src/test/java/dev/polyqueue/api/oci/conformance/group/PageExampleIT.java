@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The example in {@code docs/guides/consumer-groups.md}. The code between the two marks is there word for word. */
+/** The example in {@code docs/guides/oci-queue.md}. The code between the two marks is there word for word. */
 @Contract({"4.1", "4.2"})
 class PageExampleIT {
 
@@ -127,7 +127,7 @@ class PageExampleIT {
 
     @Test
     void theDocumentationContainsTheTestedConsumerGroupsExample() {
-        assertThat(Snippet.of("docs/guides/consumer-groups.md"))
+        assertThat(Snippet.of("docs/guides/oci-queue.md"))
                 .extracting(Snippet::code)
                 .contains(Snippet.inSource(getClass(), "PAGE"));
     }
