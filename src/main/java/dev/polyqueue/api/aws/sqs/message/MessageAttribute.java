@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * A message attribute as it was sent, and the rules for it (contract section 4.2).
@@ -35,6 +38,9 @@ record MessageAttribute(
     private static final int MAX_DIGITS = 38;
     private static final BigDecimal MIN_MAGNITUDE = new BigDecimal("1E-128");
     private static final BigDecimal MAX_MAGNITUDE = new BigDecimal("1E126");
+
+    /** A number without an exponent: its sign, its whole part without leading zeros, and its fraction. */
+    private static final Pattern PLAIN_NUMBER = Pattern.compile("([+-]?)(?:0(?=[0-9]))*+([0-9]*)(?:\\.([0-9]*?)0*)?");
 
     /**
      * Converts the attributes of a request. One whose name a form repeats is listed twice, so that validation fails
@@ -88,6 +94,20 @@ record MessageAttribute(
             attributes.add(attribute.check(USER));
         }
         return attributes;
+    }
+
+    /** Removes leading zeros and a fraction's trailing zeros from a checked Number, unless it has an exponent. */
+    static Attribute trimZeros(Attribute checked) {
+        if (!checked.type().startsWith(NUMBER)) {
+            return checked;
+        }
+        Matcher number = PLAIN_NUMBER.matcher(checked.text());
+        if (!number.matches()) {
+            return checked;
+        }
+        String fraction = StringUtils.hasLength(number.group(3)) ? "." + number.group(3) : "";
+        String digits = number.group(2) + fraction;
+        return Attribute.text(checked.name(), checked.type(), number.group(1) + (digits.isEmpty() ? "0" : digits));
     }
 
     /** Checks the system attributes. Returns the trace header if the sender set it, else null. */

@@ -92,8 +92,10 @@ record MessageDraft(
             throw inBatch ? SqsError.ENTRY_TOO_LONG.exception(limit) : SqsError.MESSAGE_TOO_LONG.exception(limit);
         }
         String traceHeader = trace != null ? Limits.checkTraceHeader(trace.text()) : requestTrace;
+        // the sender's SDK checks the digest against what it sent, so only the stored values are trimmed
+        List<Attribute> stored = user.stream().map(MessageAttribute::trimZeros).toList();
         return new CheckedMessage(
-                message(queue, sender, text.bytes(), user, traceHeader, delay, messageGroupId, deduplicationId),
+                message(queue, sender, text.bytes(), stored, traceHeader, delay, messageGroupId, deduplicationId),
                 delaySeconds,
                 Digests.md5(text.bytes()),
                 user.isEmpty() ? null : Digests.ofAttributes(user),

@@ -139,6 +139,18 @@ class QueueDeliveryIT {
 
     @Test
     @Contract(value = "5.2", evidence = Evidence.ASSUMED)
+    void aRawMessageKeepsTheZerosOfANumber() {
+        String queue = sns.rawQueue(topic, Map.of());
+
+        sns.client.publish(request -> request.topicArn(topic)
+                .message("x")
+                .messageAttributes(Map.of("price", Sns.attribute("Number", "007.500"))));
+
+        assertThat(only(queue).messageAttributes().get("price").stringValue()).isEqualTo("007.500");
+    }
+
+    @Test
+    @Contract(value = "5.2", evidence = Evidence.ASSUMED)
     void theDelayOfTheQueueApplies() {
         String queue = sns.rawQueue(topic, Map.of("DelaySeconds", "600"));
 

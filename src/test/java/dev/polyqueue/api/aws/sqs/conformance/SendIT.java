@@ -171,12 +171,39 @@ class SendIT {
                         value("Binary.x")
                                 .binaryValue(SdkBytes.fromByteArray(new byte[] {0, -1, 2}))
                                 .build(),
-                "n", value("Number.int").stringValue("007").build(),
+                "n", value("Number.int").stringValue("1493147359900").build(),
                 "s", value("String.json").stringValue("{\"x\":\"é€😀\"}\r").build());
 
         send(queue, request -> request.messageBody("x").messageAttributes(attributes));
 
         assertThat(sqs.receiveOne(queue).messageAttributes()).isEqualTo(attributes);
+    }
+
+    /** The SDK checks the digests of both sends and of the receives. */
+    @Test
+    @Contract(
+            value = {"4.2", "4.3"},
+            evidence = Evidence.ASSUMED)
+    void numberAttributesLoseLeadingZerosAndTheTrailingZerosOfAFraction() {
+        String queue = sqs.standard();
+        Map<String, MessageAttributeValue> sent = Map.of(
+                "price", value("Number").stringValue("007.500").build(),
+                "labeled", value("Number.float").stringValue("10.0").build(),
+                "exponent", value("Number").stringValue("01.50E10").build(),
+                "text", string("007.500"));
+
+        send(queue, request -> request.messageBody("x").messageAttributes(sent));
+        Message single = sqs.receiveOne(queue);
+        sqs.client.sendMessageBatch(request -> request.queueUrl(queue)
+                .entries(entry -> entry.id("a").messageBody("x").messageAttributes(sent)));
+
+        assertThat(List.of(single, sqs.receiveOne(queue)))
+                .extracting(Message::messageAttributes)
+                .containsOnly(Map.of(
+                        "price", value("Number").stringValue("7.5").build(),
+                        "labeled", value("Number.float").stringValue("10").build(),
+                        "exponent", value("Number").stringValue("01.50E10").build(),
+                        "text", string("007.500")));
     }
 
     @Test

@@ -106,11 +106,33 @@ class MessageAttributeTest {
                 "0.1",
                 "99999999999999999999999999999999999999"
             })
-    void numberAttributesAreKeptExactlyAsSent(String number) {
+    void validNumbersPassTheCheckUnchanged(String number) {
         assertThat(MessageAttribute.checkUser(List.of(string("a", "Number", number)))
                         .get(0)
                         .text())
                 .isEqualTo(number);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "007.500, 7.5",
+        "10.0, 10",
+        "0.50, 0.5",
+        "12300, 12300",
+        "000, 0",
+        "0.000, 0",
+        ".0, 0",
+        ".50, .5",
+        "5., 5",
+        "-00.0100, -0.01",
+        "+0100, +100",
+        "100.001, 100.001",
+        "01.50e10, 01.50e10"
+    })
+    void zerosAreTrimmedFromNumbersWithoutAnExponent(String sent, String stored) {
+        assertThat(MessageAttribute.trimZeros(Attribute.text("a", "Number", sent))
+                        .text())
+                .isEqualTo(stored);
     }
 
     @ParameterizedTest
