@@ -4808,3 +4808,46 @@ components:
       description: The queue that they were dead-lettered from
       schema:
         type: string
+x-operation-order:
+- aboutConsole
+- showServer
+- listApis
+- listAccounts
+- listClocks
+- listQueues
+- addQueue
+- showQueue
+- changeQueue
+- removeQueue
+- emptyQueue
+- showActivity
+- startRedrive
+- stopRedrive
+- listMessages
+- sendMessage
+- showMessage
+- showPastMessage
+- replaceMessage
+- changeMessages
+- createTask
+- startTask
+- showTask
+- stopTask
+- exportMessages
+- importMessages
+- listMessageGroups
+- countDeadLetters
+- addConsumerGroup
+- changeConsumerGroup
+- removeConsumerGroup
+- tryFilter
+- addTopic
+- listTopics
+- publishToTopic
+- addSubscription
+- changeSubscription
+- confirmPendingSubscription
+- listSubscriptionEvents
+- removeSubscription
+- showTopic
+- removeTopic

@@ -8,8 +8,8 @@ info:
     Polyqueue runs no function code. A mapping receives from an SQS queue as Lambda does, and posts the events to the function's
     endpoint, which comes from a queue file or from the setting `POLYQUEUE_LAMBDA_ENDPOINT`.
 
-    The examples need an endpoint for the function `billing`, and the queue `invoices`, which you can create with the document
-    *Amazon SQS*. Replace `uuid-of-a-mapping` with the `UUID` from *CreateEventSourceMapping*.
+    You can run the examples from top to bottom. They need an endpoint for the function `billing`, and the queue `invoices`, which
+    you can create with the document *Amazon SQS*. Replace `uuid-of-a-mapping` with the `UUID` from *CreateEventSourceMapping*.
 
     * **Credentials**, accounts and regions are those of SQS. Requests are signed for `lambda`.
     * **Errors** have their name in the header `x-amzn-ErrorType`.
@@ -30,6 +30,8 @@ tags:
     description: Let the messages of a queue invoke a function
   - name: Tags
     description: Only mappings have tags
+  - name: Cleaning up
+    description: Delete mappings
 
 paths:
   /2015-03-31/functions:
@@ -338,7 +340,7 @@ paths:
         '503': {$ref: '#/components/responses/ServerError'}
     delete:
       operationId: DeleteEventSourceMapping
-      tags: [Event source mappings]
+      tags: [Cleaning up]
       summary: Delete a mapping
       description: >-
         Running invocations are settled, and a waiting batch is released.

@@ -3,8 +3,8 @@ openapi: 3.1.0
 info:
   title: "Polyqueue as Alibaba Cloud MNS: management API"
   description: |
-    You can run the examples as they are, in this order but with the deletions at the end. Messages are sent and received
-    with the document *Alibaba Cloud MNS*, which has the same queues and topics.
+    You can run the examples from top to bottom. Messages are sent and received with the
+    document *Alibaba Cloud MNS*, which has the same queues and topics.
 
     * **Requests** are `POST /` or `GET /`. Parameters can be in the query, as here, or in a form. `Action` and `Version` can
       be in the headers `x-acs-action` and `x-acs-version` instead.
@@ -25,13 +25,15 @@ security:
 - rpc: []
 tags:
 - name: Queues
-  description: "Create, find, configure and delete queues"
+  description: "Create, find and configure queues"
 - name: Topics
-  description: "Create, find, configure and delete topics"
+  description: "Create, find and configure topics"
 - name: Subscriptions
   description: Define who gets the published messages
 - name: Tags
   description: Label queues and topics
+- name: Cleaning up
+  description: "Delete subscriptions, topics and queues"
 paths:
   /?Action=CreateQueue:
     post:
@@ -372,50 +374,6 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /?Action=DeleteQueue:
-    post:
-      tags:
-      - Queues
-      summary: Delete a queue and its messages
-      description: Succeeds even if it does not exist.
-      operationId: DeleteQueue
-      parameters:
-      - name: Action
-        in: query
-        required: true
-        schema:
-          type: string
-          enum:
-          - DeleteQueue
-      - name: QueueName
-        in: query
-        required: true
-        schema:
-          type: string
-        example: invoices
-      - $ref: "#/components/parameters/Version"
-      responses:
-        "200":
-          description: Success
-          content:
-            application/json:
-              schema:
-                allOf:
-                - $ref: "#/components/schemas/Success"
-                - type: object
-                  properties:
-                    Data:
-                      $ref: "#/components/schemas/Acknowledgement"
-                  required:
-                  - Data
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "403":
-          $ref: "#/components/responses/Denied"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "500":
-          $ref: "#/components/responses/ServerError"
   /?Action=CreateTopic:
     post:
       tags:
@@ -667,50 +625,6 @@ paths:
                   properties:
                     Data:
                       $ref: "#/components/schemas/PageTopicData"
-                  required:
-                  - Data
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "403":
-          $ref: "#/components/responses/Denied"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "500":
-          $ref: "#/components/responses/ServerError"
-  /?Action=DeleteTopic:
-    post:
-      tags:
-      - Topics
-      summary: Delete a topic and its subscriptions
-      description: Succeeds even if it does not exist.
-      operationId: DeleteTopic
-      parameters:
-      - name: Action
-        in: query
-        required: true
-        schema:
-          type: string
-          enum:
-          - DeleteTopic
-      - name: TopicName
-        in: query
-        required: true
-        schema:
-          type: string
-        example: billing
-      - $ref: "#/components/parameters/Version"
-      responses:
-        "200":
-          description: Success
-          content:
-            application/json:
-              schema:
-                allOf:
-                - $ref: "#/components/schemas/Success"
-                - type: object
-                  properties:
-                    Data:
-                      $ref: "#/components/schemas/Acknowledgement"
                   required:
                   - Data
         "400":
@@ -1036,56 +950,6 @@ paths:
           $ref: "#/components/responses/NotFound"
         "500":
           $ref: "#/components/responses/ServerError"
-  /?Action=Unsubscribe:
-    post:
-      tags:
-      - Subscriptions
-      summary: Delete a subscription
-      description: Also drops its undelivered messages. Succeeds even if the subscription or the topic does not exist.
-      operationId: Unsubscribe
-      parameters:
-      - name: Action
-        in: query
-        required: true
-        schema:
-          type: string
-          enum:
-          - Unsubscribe
-      - name: TopicName
-        in: query
-        required: true
-        schema:
-          type: string
-        example: billing
-      - name: SubscriptionName
-        in: query
-        required: true
-        schema:
-          type: string
-        example: to-queue
-      - $ref: "#/components/parameters/Version"
-      responses:
-        "200":
-          description: Success
-          content:
-            application/json:
-              schema:
-                allOf:
-                - $ref: "#/components/schemas/Success"
-                - type: object
-                  properties:
-                    Data:
-                      $ref: "#/components/schemas/Acknowledgement"
-                  required:
-                  - Data
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "403":
-          $ref: "#/components/responses/Denied"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "500":
-          $ref: "#/components/responses/ServerError"
   /?Action=TagResources:
     post:
       tags:
@@ -1198,6 +1062,144 @@ paths:
         required: false
         schema:
           type: boolean
+      - $ref: "#/components/parameters/Version"
+      responses:
+        "200":
+          description: Success
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: "#/components/schemas/Success"
+                - type: object
+                  properties:
+                    Data:
+                      $ref: "#/components/schemas/Acknowledgement"
+                  required:
+                  - Data
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "500":
+          $ref: "#/components/responses/ServerError"
+  /?Action=Unsubscribe:
+    post:
+      tags:
+      - Cleaning up
+      summary: Delete a subscription
+      description: Also drops its undelivered messages. Succeeds even if the subscription or the topic does not exist.
+      operationId: Unsubscribe
+      parameters:
+      - name: Action
+        in: query
+        required: true
+        schema:
+          type: string
+          enum:
+          - Unsubscribe
+      - name: TopicName
+        in: query
+        required: true
+        schema:
+          type: string
+        example: billing
+      - name: SubscriptionName
+        in: query
+        required: true
+        schema:
+          type: string
+        example: to-queue
+      - $ref: "#/components/parameters/Version"
+      responses:
+        "200":
+          description: Success
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: "#/components/schemas/Success"
+                - type: object
+                  properties:
+                    Data:
+                      $ref: "#/components/schemas/Acknowledgement"
+                  required:
+                  - Data
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "500":
+          $ref: "#/components/responses/ServerError"
+  /?Action=DeleteTopic:
+    post:
+      tags:
+      - Cleaning up
+      summary: Delete a topic and its subscriptions
+      description: Succeeds even if it does not exist.
+      operationId: DeleteTopic
+      parameters:
+      - name: Action
+        in: query
+        required: true
+        schema:
+          type: string
+          enum:
+          - DeleteTopic
+      - name: TopicName
+        in: query
+        required: true
+        schema:
+          type: string
+        example: billing
+      - $ref: "#/components/parameters/Version"
+      responses:
+        "200":
+          description: Success
+          content:
+            application/json:
+              schema:
+                allOf:
+                - $ref: "#/components/schemas/Success"
+                - type: object
+                  properties:
+                    Data:
+                      $ref: "#/components/schemas/Acknowledgement"
+                  required:
+                  - Data
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "403":
+          $ref: "#/components/responses/Denied"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "500":
+          $ref: "#/components/responses/ServerError"
+  /?Action=DeleteQueue:
+    post:
+      tags:
+      - Cleaning up
+      summary: Delete a queue and its messages
+      description: Succeeds even if it does not exist.
+      operationId: DeleteQueue
+      parameters:
+      - name: Action
+        in: query
+        required: true
+        schema:
+          type: string
+          enum:
+          - DeleteQueue
+      - name: QueueName
+        in: query
+        required: true
+        schema:
+          type: string
+        example: invoices
       - $ref: "#/components/parameters/Version"
       responses:
         "200":
@@ -1645,3 +1647,21 @@ components:
       description: "RPC signature version 1, with the parameters `AccessKeyId` and `Timestamp`."
       name: Signature
       in: query
+x-operation-order:
+- CreateQueue
+- SetQueueAttributes
+- GetQueueAttributes
+- ListQueue
+- CreateTopic
+- SetTopicAttributes
+- GetTopicAttributes
+- ListTopic
+- Subscribe
+- SetSubscriptionAttributes
+- GetSubscriptionAttributes
+- ListSubscriptionByTopic
+- TagResources
+- UntagResources
+- Unsubscribe
+- DeleteTopic
+- DeleteQueue

@@ -3,9 +3,9 @@ openapi: 3.1.0
 info:
   title: Polyqueue as Alibaba Cloud MNS
   description: |
-    You can run the examples as they are, in this order but with the deletions at the end, after replacing the receipt
-    handles: `1-receipt-handle-of-a-message` with the `ReceiptHandle` from *ReceiveMessage*, `1-its-next-receipt-handle` with
-    the one from *ChangeMessageVisibility*, and the others with those from *BatchReceiveMessage*.
+    You can run the examples from top to bottom. Replace `1-receipt-handle-of-a-message` with the `ReceiptHandle` from
+    *ReceiveMessage*, `1-its-next-receipt-handle` with the one from *ChangeMessageVisibility*, and the other handles with those
+    from *BatchReceiveMessage*.
 
     * **Keys** are only checked if the server has any configured. Then every request needs a signature and a date.
     * **Account and region** come from host names such as `1234567890123456.mns.cn-hangzhou.example`. For other hosts, the
@@ -30,15 +30,17 @@ security:
 - signature: []
 tags:
 - name: Queues
-  description: "Create, find, configure and delete queues"
+  description: "Create, find and configure queues"
 - name: Messages
   description: "Send, peek at, receive and delete messages"
 - name: Topics
-  description: "Create, find, configure and delete topics, and publish to them"
+  description: "Create, find and configure topics"
 - name: Subscriptions
-  description: Define who gets the published messages
+  description: "Define who gets the published messages, and publish one"
 - name: Account
   description: "The caller's account settings, which have no effect"
+- name: Cleaning up
+  description: "Delete subscriptions, topics and queues"
 paths:
   /queues/{queueName}:
     get:
@@ -74,7 +76,7 @@ paths:
                   <DelaySeconds>0</DelaySeconds>
                   <MaximumMessageSize>65536</MaximumMessageSize>
                   <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                  <VisibilityTimeout>45</VisibilityTimeout>
+                  <VisibilityTimeout>600</VisibilityTimeout>
                   <CreateTime>1767323045</CreateTime>
                   <LastModifyTime>1767323045</LastModifyTime>
                   <PollingWaitSeconds>1</PollingWaitSeconds>
@@ -165,7 +167,7 @@ paths:
           $ref: "#/components/responses/QueueExists"
     delete:
       tags:
-      - Queues
+      - Cleaning up
       summary: Delete a queue and its messages
       description: Succeeds even if it does not exist.
       operationId: DeleteQueue
@@ -221,10 +223,10 @@ paths:
               $ref: "#/components/schemas/QueueAttributes"
             examples:
               visibility:
-                summary: "A visibility timeout of 45 seconds, and long polling"
+                summary: "Long polling, and ten minutes to copy a receipt handle"
                 value: |
                   <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <VisibilityTimeout>45</VisibilityTimeout>
+                    <VisibilityTimeout>600</VisibilityTimeout>
                     <PollingWaitSeconds>1</PollingWaitSeconds>
                   </Queue>
                 x-status: 204
@@ -313,7 +315,7 @@ paths:
                     <DelaySeconds>0</DelaySeconds>
                     <MaximumMessageSize>65536</MaximumMessageSize>
                     <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                    <VisibilityTimeout>45</VisibilityTimeout>
+                    <VisibilityTimeout>600</VisibilityTimeout>
                     <CreateTime>1767323045</CreateTime>
                     <LastModifyTime>1767323045</LastModifyTime>
                     <PollingWaitSeconds>1</PollingWaitSeconds>
@@ -381,7 +383,7 @@ paths:
                   <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
                   <EnqueueTime>1767323045678</EnqueueTime>
                   <FirstDequeueTime>1767323046678</FirstDequeueTime>
-                  <NextVisibleTime>1767323091678</NextVisibleTime>
+                  <NextVisibleTime>1767323646678</NextVisibleTime>
                   <DequeueCount>1</DequeueCount>
                   <Priority>8</Priority>
                 </Message>
@@ -424,7 +426,7 @@ paths:
           format: int32
           maximum: 43200
           minimum: 1
-        example: 60
+        example: 900
       - $ref: "#/components/parameters/Version"
       - $ref: "#/components/parameters/Date"
       responses:
@@ -442,7 +444,7 @@ paths:
               example: |
                 <ChangeVisibility xmlns="http://mns.aliyuncs.com/doc/v1">
                   <ReceiptHandle>1-its-next-receipt-handle</ReceiptHandle>
-                  <NextVisibleTime>1767323105678</NextVisibleTime>
+                  <NextVisibleTime>1767323945678</NextVisibleTime>
                 </ChangeVisibility>
         "403":
           $ref: "#/components/responses/Denied"
@@ -854,7 +856,7 @@ paths:
                     <ReceiptHandle>1-receipt-handle-of-another-message</ReceiptHandle>
                     <EnqueueTime>1767323045678</EnqueueTime>
                     <FirstDequeueTime>1767323046678</FirstDequeueTime>
-                    <NextVisibleTime>1767323091678</NextVisibleTime>
+                    <NextVisibleTime>1767323646678</NextVisibleTime>
                     <DequeueCount>1</DequeueCount>
                     <Priority>8</Priority>
                   </Message>
@@ -1039,7 +1041,7 @@ paths:
           $ref: "#/components/responses/TopicExists"
     delete:
       tags:
-      - Topics
+      - Cleaning up
       summary: Delete a topic and its subscriptions
       description: Succeeds even if it does not exist.
       operationId: DeleteTopic
@@ -1341,7 +1343,7 @@ paths:
           $ref: "#/components/responses/SubscriptionExists"
     delete:
       tags:
-      - Subscriptions
+      - Cleaning up
       summary: Delete a subscription
       description: Also drops its undelivered messages. Succeeds even if the subscription or the topic does not exist.
       operationId: Unsubscribe
@@ -1527,7 +1529,7 @@ paths:
   /topics/{topicName}/messages:
     post:
       tags:
-      - Topics
+      - Subscriptions
       summary: Publish a message
       description: "When the response arrives, the message is in all subscribed queues, with a separate ID in each. It is posted to HTTP endpoints in the background."
       operationId: PublishMessage
@@ -3373,3 +3375,34 @@ components:
       description: "`MNS <key id>:<signature>` (HMAC-SHA1) or `MNS4-HMAC-SHA256 Credential=<key id>/<date>/<region>/mns/aliyun_v4_request,Signature=<signature>`, as created by Alibaba's clients. This page cannot sign requests, so it can only send them to servers without configured keys."
       name: Authorization
       in: header
+x-operation-order:
+- CreateQueue
+- GetQueueAttributes
+- SetQueueAttributes
+- ListQueue
+- SendMessage
+- ReceiveMessage
+- ChangeMessageVisibility
+- DeleteMessage
+- BatchSendMessage
+- PeekMessage
+- BatchPeekMessage
+- BatchReceiveMessage
+- BatchDeleteMessage
+- CreateTopic
+- GetTopicAttributes
+- SetTopicAttributes
+- ListTopic
+- Subscribe
+- GetSubscriptionAttributes
+- SetSubscriptionAttributes
+- ListSubscriptionByTopic
+- PublishMessage
+- GetSigningCertificate
+- SetAccountAttributes
+- GetAccountAttributes
+- GetAccount
+- OpenService
+- Unsubscribe
+- DeleteTopic
+- DeleteQueue

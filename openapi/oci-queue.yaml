@@ -3,8 +3,9 @@ openapi: 3.1.0
 info:
   title: Polyqueue as OCI Queue
   description: |
-    You can run the examples as they are, after replacing a few values: the OCIDs of the queue, the consumer group and the
-    work request, and `receipt-of-a-message` with a `receipt` from *GetMessages*. To get a queue's OCID, take the work
+    You can run the examples from top to bottom. Replace the OCIDs of the queue, the consumer group and the work request.
+    Run *GetMessages* twice, and use its receipts for `receipt-of-a-message` and `receipt-of-another-message`.
+    To get a queue's OCID, take the work
     request's OCID from the `opc-work-request-id` header of *CreateQueue*, and look at `resources` in *GetWorkRequest*.
     *ListQueues* returns it too.
 
@@ -25,13 +26,15 @@ security:
 - signature: []
 tags:
 - name: Queues
-  description: "Create, find, configure and delete queues"
+  description: "Create, find and configure queues"
 - name: Work requests
   description: Track the progress and results of changes
 - name: Consumer groups
   description: Define which consumers get which messages
 - name: Messages
   description: "Put, get, update and delete messages"
+- name: Cleaning up
+  description: "Delete messages, consumer groups and queues"
 paths:
   /20210201/queues:
     get:
@@ -345,7 +348,7 @@ paths:
           $ref: "#/components/responses/TooLarge"
     delete:
       tags:
-      - Queues
+      - Cleaning up
       summary: "Deletes a queue, its consumer groups and its messages"
       operationId: DeleteQueue
       parameters:
@@ -986,7 +989,7 @@ paths:
           $ref: "#/components/responses/TooLarge"
     delete:
       tags:
-      - Consumer groups
+      - Cleaning up
       summary: Deletes a consumer group and its messages
       description: The primary consumer group cannot be deleted.
       operationId: DeleteConsumerGroup
@@ -1581,7 +1584,7 @@ paths:
   /20210201/queues/{queueId}/actions/purge:
     post:
       tags:
-      - Queues
+      - Cleaning up
       summary: Deletes all or some messages of a queue
       operationId: PurgeQueue
       parameters:
@@ -2824,3 +2827,28 @@ components:
       description: "`Signature version=\"1\",keyId=\"<tenancy>/<user>/<fingerprint>\",algorithm=\"rsa-sha256\",headers=\"...\",signature=\"...\"`, as created by Oracle's clients. This page cannot sign requests, so it can only send them to servers without configured keys."
       name: Authorization
       in: header
+x-operation-order:
+- CreateQueue
+- ListQueues
+- GetQueue
+- UpdateQueue
+- ChangeQueueCompartment
+- ListWorkRequests
+- GetWorkRequest
+- ListWorkRequestErrors
+- ListWorkRequestLogs
+- CreateConsumerGroup
+- ListConsumerGroups
+- GetConsumerGroup
+- UpdateConsumerGroup
+- PutMessages
+- GetMessages
+- UpdateMessage
+- DeleteMessage
+- UpdateMessages
+- DeleteMessages
+- GetStats
+- ListChannels
+- PurgeQueue
+- DeleteConsumerGroup
+- DeleteQueue

@@ -661,7 +661,7 @@ components:
             RequestId: {type: string, format: uuid}
     DocumentName:
       type: string
-      enum: [sqs.yaml, sns.yaml, lambda.yaml, oci-queue.yaml, mns.yaml, mns-open.yaml, console.yaml, test-tools.yaml, server.yaml]
+      enum: [sqs.yaml, sns.yaml, lambda.yaml, oci-queue.yaml, mns.yaml, smq-json.yaml, mns-open.yaml, console.yaml, test-tools.yaml, server.yaml]
     Problem:
       type: object
       description: An error in the format of RFC 9457

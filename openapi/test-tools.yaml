@@ -1886,3 +1886,31 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+x-operation-order:
+- findEvents
+- awaitIdle
+- findRequests
+- addFault
+- listFaults
+- getFault
+- verifyFaults
+- removeFaults
+- removeFault
+- attachTrigger
+- removeTrigger
+- getClock
+- resetClock
+- previewAdvance
+- advanceClock
+- advanceUntilDeadLettered
+- freezeClock
+- resumeClock
+- createAccount
+- declareQueues
+- getAccount
+- deleteAccount
+- resetAccount
+- listSnapshots
+- keepSnapshot
+- deleteSnapshot
+- restoreSnapshot

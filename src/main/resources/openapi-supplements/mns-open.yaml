@@ -5,8 +5,8 @@ info:
   version: '2022-01-19'
   summary: The API Mns-open, with which Terraform and Alibaba's CLI manage queues, topics and subscriptions.
   description: |
-    You can run the examples as they are, in this order but with the deletions at the end. Messages are sent and received
-    with the document *Alibaba Cloud MNS*, which has the same queues and topics.
+    You can run the examples from top to bottom. Messages are sent and received with the
+    document *Alibaba Cloud MNS*, which has the same queues and topics.
 
     * **Requests** are `POST /` or `GET /`. Parameters can be in the query, as here, or in a form. `Action` and `Version` can
       be in the headers `x-acs-action` and `x-acs-version` instead.
@@ -19,10 +19,11 @@ security:
   - acs3: []
   - rpc: []
 tags:
-  - {name: Queues, description: 'Create, find, configure and delete queues'}
-  - {name: Topics, description: 'Create, find, configure and delete topics'}
+  - {name: Queues, description: 'Create, find and configure queues'}
+  - {name: Topics, description: 'Create, find and configure topics'}
   - {name: Subscriptions, description: Define who gets the published messages}
   - {name: Tags, description: Label queues and topics}
+  - {name: Cleaning up, description: 'Delete subscriptions, topics and queues'}
 
 everyOperation:
   parameters:
@@ -53,8 +54,6 @@ operations:
     parameters:
       QueueName: {example: inv}
       PageSize: {example: 10}
-  DeleteQueue: {}
-
   CreateTopic:
     responses:
       '409': {$ref: '#/components/responses/Exists'}
@@ -63,8 +62,6 @@ operations:
       MaxMessageSize: {example: 2048}
   GetTopicAttributes: {}
   ListTopic: {}
-  DeleteTopic: {}
-
   Subscribe:
     parameters:
       PushType: {example: queue}
@@ -78,8 +75,6 @@ operations:
       DlqPolicy: {example: '{"Enabled":false}'}
   GetSubscriptionAttributes: {}
   ListSubscriptionByTopic: {}
-  Unsubscribe: {}
-
   TagResources:
     parameters:
       ResourceType: {example: queue}
@@ -91,6 +86,15 @@ operations:
       ResourceType: {example: queue}
       ResourceId.1: {example: invoices}
       TagKey.1: {example: stage}
+
+  Unsubscribe:
+    tags: [Cleaning up]
+
+  DeleteTopic:
+    tags: [Cleaning up]
+
+  DeleteQueue:
+    tags: [Cleaning up]
 
 components:
   securitySchemes:

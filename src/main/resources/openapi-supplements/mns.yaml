@@ -7,9 +7,9 @@ info:
   version: '2015-06-06'
   summary: All 28 operations of MNS, now called Simple Message Queue, and related endpoints.
   description: |
-    You can run the examples as they are, in this order but with the deletions at the end, after replacing the receipt
-    handles: `1-receipt-handle-of-a-message` with the `ReceiptHandle` from *ReceiveMessage*, `1-its-next-receipt-handle` with
-    the one from *ChangeMessageVisibility*, and the others with those from *BatchReceiveMessage*.
+    You can run the examples from top to bottom. Replace `1-receipt-handle-of-a-message` with the `ReceiptHandle` from
+    *ReceiveMessage*, `1-its-next-receipt-handle` with the one from *ChangeMessageVisibility*, and the other handles with those
+    from *BatchReceiveMessage*.
 
     * **Keys** are only checked if the server has any configured. Then every request needs a signature and a date.
     * **Account and region** come from host names such as `1234567890123456.mns.cn-hangzhou.example`. For other hosts, the
@@ -26,13 +26,14 @@ security:
   - {}
   - signature: []
 tags:
-  - {name: Queues, description: 'Create, find, configure and delete queues'}
+  - {name: Queues, description: 'Create, find and configure queues'}
   - {name: Messages, description: 'Send, peek at, receive and delete messages'}
   - name: Topics
-    description: Create, find, configure and delete topics, and publish to them
-  - {name: Subscriptions, description: Define who gets the published messages}
+    description: Create, find and configure topics
+  - {name: Subscriptions, description: 'Define who gets the published messages, and publish one'}
   - name: Account
     description: The caller's account settings, which have no effect
+  - {name: Cleaning up, description: 'Delete subscriptions, topics and queues'}
 
 everyOperation:
   parameters:
@@ -114,7 +115,7 @@ operations:
                 <DelaySeconds>0</DelaySeconds>
                 <MaximumMessageSize>65536</MaximumMessageSize>
                 <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                <VisibilityTimeout>45</VisibilityTimeout>
+                <VisibilityTimeout>600</VisibilityTimeout>
                 <CreateTime>1767323045</CreateTime>
                 <LastModifyTime>1767323045</LastModifyTime>
                 <PollingWaitSeconds>1</PollingWaitSeconds>
@@ -127,11 +128,6 @@ operations:
               </Queue>
       '400': {$ref: '#/components/responses/BadQueueRequest'}
       '404': {$ref: '#/components/responses/NoQueue'}
-
-  DeleteQueue:
-    responses:
-      '204': {$ref: '#/components/responses/NoContent'}
-      '400': {$ref: '#/components/responses/BadQueueRequest'}
 
   SetQueueAttributes:
     path: /queues/{queueName?metaoverride=true}
@@ -150,11 +146,11 @@ operations:
       Content-MD5: {$ref: '#/components/parameters/ContentMd5'}
     examples:
       visibility:
-        summary: A visibility timeout of 45 seconds, and long polling
+        summary: Long polling, and ten minutes to copy a receipt handle
         x-status: 204
         value: |
           <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
-            <VisibilityTimeout>45</VisibilityTimeout>
+            <VisibilityTimeout>600</VisibilityTimeout>
             <PollingWaitSeconds>1</PollingWaitSeconds>
           </Queue>
       refused-size:
@@ -188,7 +184,7 @@ operations:
                   <DelaySeconds>0</DelaySeconds>
                   <MaximumMessageSize>65536</MaximumMessageSize>
                   <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                  <VisibilityTimeout>45</VisibilityTimeout>
+                  <VisibilityTimeout>600</VisibilityTimeout>
                   <CreateTime>1767323045</CreateTime>
                   <LastModifyTime>1767323045</LastModifyTime>
                   <PollingWaitSeconds>1</PollingWaitSeconds>
@@ -290,7 +286,7 @@ operations:
                 <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
                 <EnqueueTime>1767323045678</EnqueueTime>
                 <FirstDequeueTime>1767323046678</FirstDequeueTime>
-                <NextVisibleTime>1767323091678</NextVisibleTime>
+                <NextVisibleTime>1767323646678</NextVisibleTime>
                 <DequeueCount>1</DequeueCount>
                 <Priority>8</Priority>
               </Message>
@@ -300,7 +296,7 @@ operations:
   ChangeMessageVisibility:
     parameters:
       ReceiptHandle: {example: 1-receipt-handle-of-a-message}
-      VisibilityTimeout: {example: 60}
+      VisibilityTimeout: {example: 900}
     responses:
       '200':
         description: Success
@@ -312,7 +308,7 @@ operations:
             example: |
               <ChangeVisibility xmlns="http://mns.aliyuncs.com/doc/v1">
                 <ReceiptHandle>1-its-next-receipt-handle</ReceiptHandle>
-                <NextVisibleTime>1767323105678</NextVisibleTime>
+                <NextVisibleTime>1767323945678</NextVisibleTime>
               </ChangeVisibility>
       '400': {$ref: '#/components/responses/BadVisibilityRequest'}
       '404': {$ref: '#/components/responses/NoMessage'}
@@ -480,7 +476,7 @@ operations:
                   <ReceiptHandle>1-receipt-handle-of-another-message</ReceiptHandle>
                   <EnqueueTime>1767323045678</EnqueueTime>
                   <FirstDequeueTime>1767323046678</FirstDequeueTime>
-                  <NextVisibleTime>1767323091678</NextVisibleTime>
+                  <NextVisibleTime>1767323646678</NextVisibleTime>
                   <DequeueCount>1</DequeueCount>
                   <Priority>8</Priority>
                 </Message>
@@ -583,11 +579,6 @@ operations:
               </Topic>
       '400': {$ref: '#/components/responses/BadTopicRequest'}
       '404': {$ref: '#/components/responses/NoTopic'}
-
-  DeleteTopic:
-    responses:
-      '204': {$ref: '#/components/responses/NoContent'}
-      '400': {$ref: '#/components/responses/BadTopicRequest'}
 
   SetTopicAttributes:
     path: /topics/{topicName?metaoverride=true}
@@ -722,11 +713,6 @@ operations:
       '400': {$ref: '#/components/responses/BadSubscriptionRequest'}
       '404': {$ref: '#/components/responses/NoSubscription'}
 
-  Unsubscribe:
-    responses:
-      '204': {$ref: '#/components/responses/NoContent'}
-      '400': {$ref: '#/components/responses/BadSubscriptionRequest'}
-
   SetSubscriptionAttributes:
     path: /topics/{topicName}/subscriptions/{subscriptionName?metaoverride=true}
     parameters:
@@ -793,6 +779,7 @@ operations:
       '404': {$ref: '#/components/responses/NoTopic'}
 
   PublishMessage:
+    tags: [Subscriptions]
     parameters:
       Content-MD5: {$ref: '#/components/parameters/ContentMd5'}
     examples:
@@ -950,6 +937,24 @@ operations:
                 <OrderId>1767323045678</OrderId>
               </OpenService>
       '400': {$ref: '#/components/responses/BadRequest'}
+
+  Unsubscribe:
+    tags: [Cleaning up]
+    responses:
+      '204': {$ref: '#/components/responses/NoContent'}
+      '400': {$ref: '#/components/responses/BadSubscriptionRequest'}
+
+  DeleteTopic:
+    tags: [Cleaning up]
+    responses:
+      '204': {$ref: '#/components/responses/NoContent'}
+      '400': {$ref: '#/components/responses/BadTopicRequest'}
+
+  DeleteQueue:
+    tags: [Cleaning up]
+    responses:
+      '204': {$ref: '#/components/responses/NoContent'}
+      '400': {$ref: '#/components/responses/BadQueueRequest'}
 
 components:
   securitySchemes:

@@ -4,8 +4,9 @@ info:
   version: "20210201"
   summary: All 24 operations of OCI Queue, for queues and messages.
   description: |
-    You can run the examples as they are, after replacing a few values: the OCIDs of the queue, the consumer group and the
-    work request, and `receipt-of-a-message` with a `receipt` from *GetMessages*. To get a queue's OCID, take the work
+    You can run the examples from top to bottom. Replace the OCIDs of the queue, the consumer group and the work request.
+    Run *GetMessages* twice, and use its receipts for `receipt-of-a-message` and `receipt-of-another-message`.
+    To get a queue's OCID, take the work
     request's OCID from the `opc-work-request-id` header of *CreateQueue*, and look at `resources` in *GetWorkRequest*.
     *ListQueues* returns it too.
 
@@ -22,13 +23,15 @@ security:
   - signature: []
 tags:
   - name: Queues
-    description: Create, find, configure and delete queues
+    description: Create, find and configure queues
   - name: Work requests
     description: Track the progress and results of changes
   - name: Consumer groups
     description: Define which consumers get which messages
   - name: Messages
     description: Put, get, update and delete messages
+  - name: Cleaning up
+    description: Delete messages, consumer groups and queues
 
 everyOperation:
   parameters:
@@ -143,12 +146,6 @@ operations:
       '409': {$ref: '#/components/responses/Conflict'}
       '412': {$ref: '#/components/responses/NoEtagMatch'}
       '413': {$ref: '#/components/responses/TooLarge'}
-  DeleteQueue:
-    responses:
-      '200': null
-      '202': {$ref: '#/components/responses/Accepted'}
-      '409': {$ref: '#/components/responses/Conflict'}
-      '412': {$ref: '#/components/responses/NoEtagMatch'}
   ChangeQueueCompartment:
     examples:
       other:
@@ -299,14 +296,6 @@ operations:
       '409': {$ref: '#/components/responses/Conflict'}
       '412': {$ref: '#/components/responses/NoEtagMatch'}
       '413': {$ref: '#/components/responses/TooLarge'}
-  DeleteConsumerGroup:
-    parameters:
-      consumerGroupId: {example: ocid1.queueconsumergroup.oc1.local.bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb}
-    responses:
-      '200': null
-      '202': {$ref: '#/components/responses/Accepted'}
-      '409': {$ref: '#/components/responses/Conflict'}
-      '412': {$ref: '#/components/responses/NoEtagMatch'}
   PutMessages:
     examples:
       two:
@@ -417,6 +406,7 @@ operations:
           application/json:
             example: {items: [cards]}
   PurgeQueue:
+    tags: [Cleaning up]
     examples:
       all:
         summary: All messages and dead letters of all consumer groups
@@ -433,6 +423,24 @@ operations:
       '409': {$ref: '#/components/responses/Conflict'}
       '412': {$ref: '#/components/responses/NoEtagMatch'}
       '413': {$ref: '#/components/responses/TooLarge'}
+
+  DeleteConsumerGroup:
+    tags: [Cleaning up]
+    parameters:
+      consumerGroupId: {example: ocid1.queueconsumergroup.oc1.local.bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb}
+    responses:
+      '200': null
+      '202': {$ref: '#/components/responses/Accepted'}
+      '409': {$ref: '#/components/responses/Conflict'}
+      '412': {$ref: '#/components/responses/NoEtagMatch'}
+
+  DeleteQueue:
+    tags: [Cleaning up]
+    responses:
+      '200': null
+      '202': {$ref: '#/components/responses/Accepted'}
+      '409': {$ref: '#/components/responses/Conflict'}
+      '412': {$ref: '#/components/responses/NoEtagMatch'}
 
 components:
   securitySchemes:

@@ -4,7 +4,10 @@
  * <p>Every operation is a method of a controller in {@code queue}, {@code message}, {@code topic}, {@code subscription}
  * or {@code account}, beside its records and its service. {@code web} connects them to Spring MVC and Spring Security,
  * {@code xml} binds documents to records, {@code error} defines all errors, and {@code push} delivers published
- * messages. {@code management} is a second API for the same resources. This package holds the code that they share.
+ * messages. {@code json} has the message operations in a second wire format, and {@code management} is a second API
+ * for the same resources.
+ *
+ * <p>This package holds the code that they share.
  */
 @NullMarked
 package dev.polyqueue.api.mns;

@@ -9,6 +9,7 @@ public enum ApiDocument {
     LAMBDA("AWS Lambda", "lambda"),
     OCI_QUEUE("OCI Queue", "oci-queue"),
     MNS("Alibaba Cloud MNS", "mns"),
+    MNS_JSON("Alibaba Cloud MNS: messages in JSON", "smq-json"),
     MNS_MANAGEMENT("Alibaba Cloud MNS: management", "mns-open"),
     CONSOLE("Console", "console"),
     TEST_TOOLS("Test tools", "test-tools"),

@@ -3,12 +3,18 @@ package dev.polyqueue.api.openapi;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.platform.http.ApiRequest;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import org.springdoc.core.properties.SpringDocConfigProperties;
 import org.springdoc.core.properties.SwaggerUiConfigParameters;
 import org.springdoc.core.properties.SwaggerUiConfigProperties;
+import org.springdoc.core.properties.SwaggerUiOAuthProperties;
+import org.springdoc.core.providers.ObjectMapperProvider;
 import org.springdoc.core.providers.SpringWebProvider;
 import org.springdoc.core.utils.SpringDocUtils;
+import org.springdoc.webmvc.ui.SwaggerIndexPageTransformer;
+import org.springdoc.webmvc.ui.SwaggerWelcomeCommon;
 import org.springdoc.webmvc.ui.SwaggerWelcomeWebMvc;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -37,6 +43,35 @@ public class OpenApiConfiguration {
     @Bean
     RequiredComponents requiredComponents() {
         return new RequiredComponents();
+    }
+
+    /** Makes Swagger UI show each tag's operations in the order in which their examples work. Unlisted ones come last. */
+    @Bean
+    @ConditionalOnBooleanProperty(name = "springdoc.swagger-ui.enabled", matchIfMissing = true)
+    SwaggerIndexPageTransformer swaggerInitializer(
+            SwaggerUiConfigProperties ui,
+            SwaggerUiOAuthProperties oauth,
+            SwaggerWelcomeCommon welcome,
+            ObjectMapperProvider json) {
+        String start = "SwaggerUIBundle({";
+        String sorter = """
+
+                operationsSorter: (first, second) => {
+                  const order = window.ui.specSelectors.specJson().get("%s")?.toJS() ?? [];
+                  const rank = (item) => {
+                    const index = order.indexOf(item.getIn(["operation", "operationId"]));
+                    return index < 0 ? order.length : index;
+                  };
+                  return rank(first) - rank(second);
+                },""".formatted(Supplement.OPERATION_ORDER);
+        return new SwaggerIndexPageTransformer(ui, oauth, welcome, json) {
+
+            @Override
+            protected String defaultTransformations(SwaggerUiConfigParameters parameters, InputStream script)
+                    throws IOException {
+                return super.defaultTransformations(parameters, script).replace(start, start + sorter);
+            }
+        };
     }
 
     /** Makes all URLs of Swagger UI relative, so that it works behind a proxy that adds a path prefix. */

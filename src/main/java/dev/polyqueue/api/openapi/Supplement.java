@@ -34,7 +34,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * {@code openapi-supplements/<id>.yaml}, which is merged into the document as a JSON Merge Patch (RFC 7396).
  *
  * <p>The resource has two keys in place of {@code paths}. {@code operations} holds a patch per operation ID, ordered so
- * that the examples can be tried in turn. {@code everyOperation} is a patch that is applied to each operation first.
+ * that the examples can be tried in turn. Swagger UI keeps that order within each tag. {@code everyOperation} is a patch that is applied to each operation first.
  * Both kinds of patch may also contain:
  *
  * <ul>
@@ -55,6 +55,12 @@ final class Supplement implements RouterOperationCustomizer, OperationCustomizer
 
     /** The server's root, relative to {@code /v3/api-docs/<id>}. */
     private static final String SERVER = "../..";
+
+    /**
+     * The extension that lists the operation IDs in the supplement's order. The paths cannot express it, because the
+     * methods of a path stay together and have a fixed order.
+     */
+    static final String OPERATION_ORDER = "x-operation-order";
 
     private final String resource;
     private final Supplier<JsonNode> content = SingletonSupplier.of(this::read);
@@ -124,6 +130,7 @@ final class Supplement implements RouterOperationCustomizer, OperationCustomizer
                 .sorted(Comparator.comparing(ranks::get))
                 .forEach(path -> sorted.set(path, paths.get(path)));
         document.putArray("servers").addObject().put("url", SERVER).put("description", "This server");
+        order.forEach(document.putArray(OPERATION_ORDER)::add);
         merge(document, patch.without(List.of("operations", "everyOperation")));
         BeanUtils.copyProperties(Json31.mapper().treeToValue(document, OpenAPI.class), api, "specVersion");
     }

@@ -40,6 +40,7 @@ final class AllowedHosts {
             "sts\\.amazonaws\\.com",
             "(cell-\\d+\\.queue\\.)?messaging\\." + REGION + "\\.oci\\.oraclecloud\\.com",
             "(\\d+\\.mns|mns-open)\\." + REGION + "\\.aliyuncs\\.com",
+            REGION + "\\.mns\\.aliyuncs\\.com",
             "(.+\\.)?localhost\\.localstack\\.cloud"));
 
     private final List<String> names;

@@ -27,17 +27,13 @@ public final class Document {
 
     private final JsonNode root;
 
-    /** The IDs of the operations in the order in which their examples can be tried; empty if that of the document. */
-    private final List<String> order;
-
-    private Document(JsonNode root, List<String> order) {
+    private Document(JsonNode root) {
         this.root = root;
-        this.order = order;
     }
 
     public static Document of(ApiDocument document) {
         try (InputStream in = Document.class.getResourceAsStream(document.path())) {
-            return new Document(YAMLMapper.shared().readTree(in), order(supplement(document)));
+            return new Document(YAMLMapper.shared().readTree(in));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -48,20 +44,11 @@ public final class Document {
         return new ClassPathResource("openapi-supplements/" + document.id() + ".yaml");
     }
 
-    private static List<String> order(Resource supplement) throws IOException {
-        return supplement.exists()
-                ? List.copyOf(YAMLMapper.shared()
-                        .readTree(supplement.getContentAsByteArray())
-                        .get("operations")
-                        .propertyNames())
-                : List.of();
-    }
-
     JsonNode root() {
         return root;
     }
 
-    /** Returns all operations, in the order in which their examples can be tried. */
+    /** Returns all operations, in the order in which Swagger UI shows them. */
     public List<Operation> operations() {
         List<Operation> operations = new ArrayList<>();
         for (var path : root.get("paths").properties()) {
@@ -71,9 +58,19 @@ public final class Document {
                 }
             }
         }
-        operations.sort(Comparator.comparingInt(
-                operation -> order.contains(operation.id()) ? order.indexOf(operation.id()) : order.size()));
+        List<String> tags = root.get("tags").findValuesAsString("name");
+        List<String> order = root.path(Supplement.OPERATION_ORDER)
+                .valueStream()
+                .map(JsonNode::stringValue)
+                .toList();
+        operations.sort(Comparator.comparingInt((Operation operation) ->
+                        rank(tags, operation.node().at("/tags/0").stringValue()))
+                .thenComparingInt(operation -> rank(order, operation.id())));
         return operations;
+    }
+
+    private static int rank(List<String> order, String name) {
+        return order.contains(name) ? order.indexOf(name) : order.size();
     }
 
     /** Returns the node that a {@code $ref} points to, or the node itself if it has none. */

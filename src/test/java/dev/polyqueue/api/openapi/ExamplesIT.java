@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,8 +13,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Sends every example in the documents to a server and checks the responses against the documents. */
-@UsesExclusiveServer
+/**
+ * Sends the documents' examples in the order in which Swagger UI shows them, and checks the responses against the
+ * documents. Each test starts with empty default accounts, which are the ones that the examples name.
+ */
 class ExamplesIT {
 
     private static final List<String> JSON_NONSENSE =
@@ -32,13 +33,14 @@ class ExamplesIT {
 
     @ParameterizedTest
     @EnumSource
+    @UsesExclusiveServer
     void everyExampleIsAnsweredAsDocumented(ApiDocument name) {
         Document document = Document.of(name);
         Caller caller = new Caller(server.url());
         Story story = Story.of(name, caller);
         Set<String> succeeded = new TreeSet<>();
 
-        for (Operation operation : inOrder(document)) {
+        for (Operation operation : document.operations()) {
             story.prepare(operation);
             sendInvalidBodies(caller, operation);
             for (Operation.Example example : operation.examples()) {
@@ -60,6 +62,26 @@ class ExamplesIT {
         }
 
         assertThat(succeeded).hasSameSizeAs(document.operations());
+    }
+
+    /** What a user does who only presses "Execute" and copies handles: Swagger UI preselects the first example. */
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"CONSOLE", "TEST_TOOLS", "SERVER"})
+    @UsesExclusiveServer
+    void theFirstExamplesWorkFromTopToBottom(ApiDocument name) {
+        Caller caller = new Caller(server.url());
+        Story story = Story.of(name, caller);
+        for (Operation operation : Document.of(name).operations()) {
+            story.prepare(operation);
+            Operation.Example example = operation.examples().get(0);
+
+            Answer answer = caller.send(operation, example, story::fill);
+
+            assertThat(answer.status()).as("%s: %s", operation.id(), answer).isBetween(200, 299);
+            story.learnFrom(operation, example, answer);
+        }
     }
 
     /** Sends the example with its placeholders, as a user who has not replaced them would. */
@@ -88,21 +110,5 @@ class ExamplesIT {
 
     private static boolean isXml(Operation operation) {
         return operation.bodyType().endsWith("/xml");
-    }
-
-    /** Sorts operations that delete what the others need to the end. */
-    static List<Operation> inOrder(Document document) {
-        return document.operations().stream()
-                .sorted(Comparator.comparingInt(ExamplesIT::rank))
-                .toList();
-    }
-
-    /** 0 unless the operation deletes what others need. */
-    static int rank(Operation operation) {
-        return switch (operation.id()) {
-            case "DeleteQueue", "DeleteTopic" -> 2;
-            case "DeleteConsumerGroup", "DeleteEventSourceMapping", "Unsubscribe", "removeFaults" -> 1;
-            default -> 0;
-        };
     }
 }

@@ -35,7 +35,7 @@ final class FuzzClient {
     private static final Set<Integer> ALLOWED_FAILURES = Set.of(501, 505);
 
     /** MNS responds with 500 if it accepts only some messages of a batch. */
-    private static final Pattern PARTIAL = Pattern.compile("(?s)<Messages (?!.*InternalError)");
+    static final Pattern PARTIAL = Pattern.compile("(?s)(<Messages |\"Messages\":\\[)(?!.*InternalError)");
 
     private static final Pattern STATUS = Pattern.compile("HTTP/1.1 ([0-9]{3}) .*");
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *([0-9]+)");
@@ -134,7 +134,7 @@ final class FuzzClient {
     /** Whether an operation creates what others need, or at least deletes nothing. */
     private static boolean creates(ApiDocument name, Operation operation) {
         return switch (name) {
-            case SQS, SNS, LAMBDA, OCI_QUEUE, MNS, MNS_MANAGEMENT ->
+            case SQS, SNS, LAMBDA, OCI_QUEUE, MNS, MNS_JSON, MNS_MANAGEMENT ->
                 !operation.id().startsWith("Delete") && !operation.id().equals("Unsubscribe");
             case CONSOLE -> operation.id().startsWith("add");
             case TEST_TOOLS, SERVER -> false;

@@ -68,6 +68,15 @@ class LargestValuesIT {
     private static final Set<String> FRAGILE =
             Set.of("ListMessageMoveTasks", "CancelMessageMoveTask", "BatchDeleteMessage");
 
+    /** These delete what the other operations need. */
+    private static final Set<String> DELETIONS = Set.of(
+            "DeleteQueue",
+            "DeleteTopic",
+            "DeleteConsumerGroup",
+            "DeleteEventSourceMapping",
+            "Unsubscribe",
+            "removeFaults");
+
     private static final Set<String> ACTIONS = Set.of("Action", "X-Amz-Target");
 
     private static final HttpClient HTTP =
@@ -116,8 +125,8 @@ class LargestValuesIT {
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // sends gigabytes, which takes long on a busy machine
     void noTextIsStoredUnboundedOrStopsTheServer(ApiDocument api) throws IOException {
         Story story = Story.of(api, new Caller(server.url()));
-        Map<Boolean, List<Operation>> byDeleting = ExamplesIT.inOrder(Document.of(api)).stream()
-                .collect(Collectors.partitioningBy(operation -> ExamplesIT.rank(operation) > 0));
+        Map<Boolean, List<Operation>> byDeleting = Document.of(api).operations().stream()
+                .collect(Collectors.partitioningBy(operation -> DELETIONS.contains(operation.id())));
 
         byDeleting.get(false).forEach(operation -> tryExamples(api, operation, story));
         tryPostponed();
@@ -259,7 +268,8 @@ class LargestValuesIT {
             return RequestTemplate.of(request.api(), request.operation(), body);
         }
         return receives
-                ? request.withParameter(request.api() == ApiDocument.MNS ? "waitseconds" : "timeoutInSeconds", "0")
+                ? request.withParameter(
+                        request.api() == ApiDocument.OCI_QUEUE ? "timeoutInSeconds" : "waitseconds", "0")
                 : request;
     }
 
@@ -302,8 +312,8 @@ class LargestValuesIT {
             throw new AssertionError(what + " got no answer after " + failures + "\n" + server.output(), noAnswer);
         }
         String body = answer.response().body();
-        // MNS answers a batch with an invalid entry with 500
-        boolean failed = answer.status() >= 500 && !body.matches("(?s).*<Messages (?!.*InternalError).*");
+        boolean failed =
+                answer.status() >= 500 && !FuzzClient.PARTIAL.matcher(body).find();
         if (failed || answer.status() == 413) {
             failures.add("%s: %.300s".formatted(what, answer));
         }

@@ -232,7 +232,7 @@ record RequestTemplate(
     private int maxBodyBytes() {
         return switch (api) {
             case OCI_QUEUE -> 512 << 10;
-            case MNS -> 1 << 20;
+            case MNS, MNS_JSON -> 1 << 20;
             case MNS_MANAGEMENT -> 128 << 10;
             case SQS, SNS, LAMBDA, CONSOLE, TEST_TOOLS, SERVER -> ApiRequest.MAX_BODY_BYTES;
         };

@@ -58,7 +58,7 @@ final class SignedExamples {
         for (String example : FuzzClient.examples(ApiDocument.OCI_QUEUE)) {
             signed.add(signForOci(example));
         }
-        for (String example : FuzzClient.examples(ApiDocument.MNS)) {
+        for (String example : FuzzClient.examples(ApiDocument.MNS, ApiDocument.MNS_JSON)) {
             signed.add(signForMns(example, new MNSV2Signer()));
             signed.add(signForMns(example, new MNSV4Signer()));
         }

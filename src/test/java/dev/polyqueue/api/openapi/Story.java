@@ -15,6 +15,7 @@ abstract class Story {
             case LAMBDA -> new LambdaStory(caller);
             case OCI_QUEUE -> new OciStory(caller);
             case MNS, MNS_MANAGEMENT -> new MnsStory();
+            case MNS_JSON -> new MnsJsonStory(caller);
             case CONSOLE, TEST_TOOLS, SERVER -> new AdminStory(caller);
         };
     }

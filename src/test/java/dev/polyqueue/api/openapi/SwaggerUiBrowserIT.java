@@ -3,6 +3,7 @@ package dev.polyqueue.api.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.conformance.Http;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.Slow;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -93,6 +93,7 @@ class SwaggerUiBrowserIT {
                         new Step("Messages", "BatchSendMessage", 201),
                         new Step("Messages", "BatchReceiveMessage", 200, "ReceiptHandle", HANDLE),
                         new Step("Messages", "DeleteMessage", 204));
+            case MNS_JSON -> List.of(new Step("Topics", "PublishMessage", 201));
             case MNS_MANAGEMENT ->
                 List.of(new Step("Queues", "CreateQueue", 200), new Step("Queues", "SetQueueAttributes", 200));
             case CONSOLE -> List.of(new Step("Queues", "addQueue", 201), new Step("Queues", "listQueues", 200));
@@ -108,6 +109,7 @@ class SwaggerUiBrowserIT {
         server = TestServer.start(); // not shared: other tests may use the same queue names
         // However slow the browser is, a message must not become visible again before it is deleted.
         server.bean(Clocks.class).freeze(server.bean(MnsSettings.class).account());
+        new Http(server.url()).put("/topics/events", "").is(201); // the JSON API cannot create it
     }
 
     @BeforeEach
@@ -128,10 +130,6 @@ class SwaggerUiBrowserIT {
     @ParameterizedTest
     @MethodSource("documents")
     void messagesCanBeSentWithSwaggerUi(ApiDocument document) throws IOException {
-        String url = server.url()
-                + (Document.supplement(document).exists() ? "/v3/api-docs/" + document.id() : document.path());
-        // The first request generates the document, for which a busy machine needs longer than the browser waits.
-        URI.create(url).toURL().openStream().close();
         pick(document);
         Map<String, String> known = new HashMap<>();
         for (Step step : steps(document)) {
@@ -150,14 +148,14 @@ class SwaggerUiBrowserIT {
         assertThat(browser.complaints()).isEmpty();
         assertThat(browser.requests())
                 .isNotEmpty()
-                .contains(url)
+                .contains(url(document))
                 .allMatch(request -> request.startsWith(server.url() + "/"), "is to the server");
     }
 
-    /** {@code ExamplesIT} runs the examples in the order of the document. */
+    /** {@code ExamplesIT} runs the examples in this order. */
     @ParameterizedTest
-    @EnumSource(names = {"SQS", "SNS"})
-    void operationsAreShownInTheOrderInWhichTheirExamplesWork(ApiDocument document) {
+    @MethodSource("documents")
+    void operationsAreShownInTheOrderInWhichTheirExamplesWork(ApiDocument document) throws IOException {
         pick(document);
 
         Object shown = browser.driver()
@@ -170,7 +168,14 @@ class SwaggerUiBrowserIT {
                         .toList());
     }
 
-    private static void pick(ApiDocument document) {
+    private static String url(ApiDocument document) {
+        return server.url()
+                + (Document.supplement(document).exists() ? "/v3/api-docs/" + document.id() : document.path());
+    }
+
+    private static void pick(ApiDocument document) throws IOException {
+        // The first request generates the document, for which a busy machine needs longer than the browser waits.
+        URI.create(url(document)).toURL().openStream().close();
         browser.await().until(ExpectedConditions.presenceOfElementLocated(By.cssSelector(".opblock")));
         new Select(browser.driver().findElement(By.id("select"))).selectByVisibleText(document.title());
         String title = Document.of(document).root().at("/info/title").stringValue();

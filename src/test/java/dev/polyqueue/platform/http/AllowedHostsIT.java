@@ -39,6 +39,7 @@ class AllowedHostsIT {
                 "eu-west-1.queue.amazonaws.com",
                 "cell-1.queue.messaging.eu-frankfurt-1.oci.oraclecloud.com",
                 "77.mns.cn-hangzhou-internal.aliyuncs.com",
+                "cn-hangzhou.mns.aliyuncs.com",
                 "sqs.us-east-1.localhost.localstack.cloud:4566",
                 "queues.example:443",
                 "QUEUES.example.",

@@ -22,7 +22,8 @@ class MnsOpenApiConfiguration {
         XmlSchemas schemas = new XmlSchemas();
         return ApiDocument.MNS
                 .generatedFrom(MnsCaller.class.getPackageName())
-                .packagesToExclude(MnsCaller.class.getPackageName() + ".management")
+                .packagesToExclude(
+                        MnsCaller.class.getPackageName() + ".json", MnsCaller.class.getPackageName() + ".management")
                 .addOperationCustomizer(schemas)
                 .addOpenApiCustomizer(schemas)
                 .build();

@@ -17,6 +17,13 @@ public final class MnsErrors {
         return new MnsException(ErrorCode.INVALID_REQUEST_URL, "Unknown operation: " + method + " " + target);
     }
 
+    /** The JSON API has no such operation. */
+    public static MnsException notInJson(String method, String target) {
+        return new MnsException(
+                ErrorCode.INVALID_REQUEST_URL,
+                "Version 2026-04-09 has only operations on messages. Unknown operation: " + method + " " + target);
+    }
+
     /**
      * The URL cannot be read.
      *
@@ -31,7 +38,9 @@ public final class MnsErrors {
     }
 
     public static MnsException invalidVersion(String version) {
-        return new MnsException(ErrorCode.INVALID_VERSION_HEADER, "x-mns-version must be 2015-06-06, not " + version);
+        return new MnsException(
+                ErrorCode.INVALID_VERSION_HEADER,
+                "x-mns-version must be 2015-06-06 (XML) or 2026-04-09 (JSON), not " + version);
     }
 
     /** The body is not XML, or not the document that the operation expects. */

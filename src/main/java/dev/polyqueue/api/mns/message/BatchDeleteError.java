@@ -6,4 +6,4 @@ package dev.polyqueue.api.mns.message;
  * @param errorCode {@code MessageNotExist} or {@code ReceiptHandleError}
  * @param receiptHandle as it was sent
  */
-record BatchDeleteError(String errorCode, String errorMessage, String receiptHandle) {}
+public record BatchDeleteError(String errorCode, String errorMessage, String receiptHandle) {}

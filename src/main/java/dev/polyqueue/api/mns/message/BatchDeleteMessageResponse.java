@@ -5,4 +5,4 @@ import java.util.List;
 
 /** The messages of a batch that could not be deleted. */
 @XmlRoot("Errors")
-record BatchDeleteMessageResponse(List<BatchDeleteError> error) {}
+public record BatchDeleteMessageResponse(List<BatchDeleteError> error) {}

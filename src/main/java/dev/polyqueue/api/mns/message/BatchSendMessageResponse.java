@@ -9,9 +9,9 @@ import java.util.List;
  * @param message in the order of the request. Those without an error were sent
  */
 @XmlRoot("Messages")
-record BatchSendMessageResponse(List<BatchSendResult> message) {
+public record BatchSendMessageResponse(List<BatchSendResult> message) {
 
-    boolean allSent() {
+    public boolean allSent() {
         return message.stream().noneMatch(RefusedMessage.class::isInstance);
     }
 }

@@ -9,4 +9,4 @@ import dev.polyqueue.api.mns.xml.XmlRoot;
  * @param nextVisibleTime in milliseconds since 1970
  */
 @XmlRoot("ChangeVisibility")
-record ChangeMessageVisibilityResponse(String receiptHandle, long nextVisibleTime) {}
+public record ChangeMessageVisibilityResponse(String receiptHandle, long nextVisibleTime) {}

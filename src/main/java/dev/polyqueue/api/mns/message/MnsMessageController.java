@@ -11,6 +11,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -58,7 +59,7 @@ class MnsMessageController {
             MnsCaller caller,
             @PathVariable("queueName") Queue queue,
             @Valid @RequestBody BatchSendMessageRequest request) {
-        return messages.sendBatch(caller, queue, request)
+        return messages.sendBatch(caller, queue, request.message(), Function.identity())
                 .thenApply(response -> ResponseEntity.status(
                                 response.allSent() ? HttpStatus.CREATED : HttpStatus.INTERNAL_SERVER_ERROR)
                         .body(response));
@@ -154,7 +155,7 @@ class MnsMessageController {
         if (request == null) {
             throw MnsErrors.missingParameter("ReceiptHandle"); // probably a DeleteMessage without its handle
         }
-        return messages.deleteBatch(caller, queue, request)
+        return messages.deleteBatch(caller, queue, request.receiptHandle())
                 .thenApply(response -> response.error().isEmpty()
                         ? ResponseEntity.noContent().build()
                         : ResponseEntity.status(HttpStatus.NOT_FOUND).body(response));

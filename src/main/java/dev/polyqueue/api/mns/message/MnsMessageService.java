@@ -36,7 +36,7 @@ import org.springframework.stereotype.Service;
  * future.
  */
 @Service
-class MnsMessageService {
+public class MnsMessageService {
 
     /** The approximate size of the XML markup around a received message. */
     private static final int MARKUP_BYTES = 512;
@@ -63,7 +63,7 @@ class MnsMessageService {
         this.batchSendHandles = settings.batchSendHandles();
     }
 
-    CompletableFuture<SendMessageResponse> send(Queue queue, SendMessageRequest request) {
+    public CompletableFuture<SendMessageResponse> send(Queue queue, SendMessageRequest request) {
         return onCurrent(queue, current -> {
             NewMessage message = request.toMessage(current);
             return messages.send(current, List.of(message))
@@ -75,14 +75,18 @@ class MnsMessageService {
         });
     }
 
-    /** Sends the valid messages of a batch, and refuses each of the others on its own (contract section 3.4). */
-    CompletableFuture<BatchSendMessageResponse> sendBatch(
-            MnsCaller caller, Queue queue, BatchSendMessageRequest request) {
+    /**
+     * Sends the valid messages of a batch, and refuses each of the others on its own (contract section 3.4).
+     *
+     * @param converter converts an entry without validating it. May throw an {@link MnsException} to refuse it
+     */
+    public <E> CompletableFuture<BatchSendMessageResponse> sendBatch(
+            MnsCaller caller, Queue queue, List<E> batch, Function<E, SendMessageRequest> converter) {
         return onCurrent(queue, current -> {
             List<BatchEntry<NewMessage>> entries = BatchEntry.read(
-                    request.message(),
+                    batch,
                     caller.entries(),
-                    message -> requests.validate(message).toMessage(current));
+                    entry -> requests.validate(converter.apply(entry)).toMessage(current));
             List<NewMessage> accepted = BatchEntry.accepted(entries);
             int size = accepted.stream()
                     .mapToInt(message -> MessageContent.size(message.body(), message.attributes()))
@@ -138,7 +142,7 @@ class MnsMessageService {
      *
      * @param waitSeconds null for the queue's wait time
      */
-    CompletableFuture<List<ReceivedMessage>> receive(
+    public CompletableFuture<List<ReceivedMessage>> receive(
             MnsCaller caller, Queue queue, int limit, @Nullable Integer waitSeconds) {
         QueueSettings settings = queue.settings();
         Duration wait = waitSeconds == null ? settings.receiveWait() : Duration.ofSeconds(waitSeconds);
@@ -177,7 +181,7 @@ class MnsMessageService {
     }
 
     /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */
-    CompletableFuture<List<PeekedMessage>> peek(Queue queue, int limit) {
+    public CompletableFuture<List<PeekedMessage>> peek(Queue queue, int limit) {
         return messages.deadLetterExhausted(queue, queue.primary())
                 .thenCompose(moved -> queries.peek(queue, queue.primary(), limit))
                 .thenApply(found -> {
@@ -188,7 +192,8 @@ class MnsMessageService {
                 });
     }
 
-    CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(Queue queue, String handle, Duration timeout) {
+    public CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(
+            Queue queue, String handle, Duration timeout) {
         VisibilityChange change = new VisibilityChange(receipts.read(queue, handle), timeout.toMillis());
         return receipts.changeVisibility(queue, List.of(change)).thenApply(settled -> {
             Receipt receipt = settled.get(0).receipt();
@@ -199,7 +204,7 @@ class MnsMessageService {
         });
     }
 
-    CompletableFuture<Void> delete(Queue queue, String handle) {
+    public CompletableFuture<Void> delete(Queue queue, String handle) {
         return receipts.delete(queue, List.of(receipts.read(queue, handle))).thenAccept(settled -> {
             if (settled.get(0).outcome() != Outcome.DONE) {
                 throw MnsErrors.noMessage();
@@ -208,10 +213,9 @@ class MnsMessageService {
     }
 
     /** Deletes the messages that can be deleted, and lists the others. A handle is valid only once in a batch. */
-    CompletableFuture<BatchDeleteMessageResponse> deleteBatch(
-            MnsCaller caller, Queue queue, BatchDeleteMessageRequest request) {
-        List<String> handles =
-                request.receiptHandle().stream().map(String::strip).toList();
+    public CompletableFuture<BatchDeleteMessageResponse> deleteBatch(
+            MnsCaller caller, Queue queue, List<String> receiptHandles) {
+        List<String> handles = receiptHandles.stream().map(String::strip).toList();
         Set<String> seen = new HashSet<>();
         List<BatchEntry<Receipt>> entries = BatchEntry.read(handles, caller.entries(), handle -> {
             if (!seen.add(handle)) {

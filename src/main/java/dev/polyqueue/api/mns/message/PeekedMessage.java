@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param dequeueCount the number of receives so far
  */
 @XmlRoot("Message")
-record PeekedMessage(
+public record PeekedMessage(
         String messageId,
         String messageBodyMD5,
         String messageBody,

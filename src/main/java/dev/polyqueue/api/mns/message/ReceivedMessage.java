@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param dequeueCount the number of receives, including this one
  */
 @XmlRoot("Message")
-record ReceivedMessage(
+public record ReceivedMessage(
         String messageId,
         String messageBodyMD5,
         String messageBody,

@@ -5,4 +5,4 @@ package dev.polyqueue.api.mns.message;
  *
  * @param errorCode {@code InvalidArgument} or {@code MalformedXML}
  */
-record RefusedMessage(String errorCode, String errorMessage) implements BatchSendResult {}
+public record RefusedMessage(String errorCode, String errorMessage) implements BatchSendResult {}

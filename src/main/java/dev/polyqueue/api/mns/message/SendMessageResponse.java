@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param messageGroupId as it was sent. Absent from batches with errors
  */
 @XmlRoot("Message")
-record SendMessageResponse(
+public record SendMessageResponse(
         String messageId,
         String messageBodyMD5,
         @Nullable String receiptHandle,

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A request to MNS in either of its APIs. Both choose the account and the region in the same way. */
+/** A request to MNS in any of its APIs. All choose the account and the region in the same way. */
 public abstract class AlibabaCall extends ApiCall {
 
     private static final Pattern CLOUD_HOST =

@@ -4,6 +4,8 @@ import dev.polyqueue.api.mns.Digest;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
@@ -27,6 +29,17 @@ sealed interface Authorization {
     String stringToSign(SignedRequest request);
 
     String sign(SignedRequest request, String secret);
+
+    /** Whether the signature was made for this request with this secret. */
+    default boolean verify(SignedRequest request, String secret) {
+        return hasSignature(sign(request, secret));
+    }
+
+    /** Compares in constant time. */
+    default boolean hasSignature(String expected) {
+        return MessageDigest.isEqual(
+                signature().getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
+    }
 
     Pattern V2_FORM = Pattern.compile("MNS\\s+([^:\\s]+):\\s*(\\S+)");
     Pattern V4_FORM = Pattern.compile(
@@ -81,11 +94,25 @@ sealed interface Authorization {
         private static final DateTimeFormatter TIMESTAMP =
                 DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-        /** Contains the canonical request in full, not its digest. */
+        /**
+         * The signed time is not transmitted. The generated SDKs read the clock for the {@code Date} header and again
+         * for the signature, so it can be a second later (JSON contract section 5).
+         */
+        @Override
+        public boolean verify(SignedRequest request, String secret) {
+            return hasSignature(sign(request, secret))
+                    || hasSignature(sign(stringToSign(request, request.instant().plusSeconds(1)), secret));
+        }
+
         @Override
         public String stringToSign(SignedRequest request) {
+            return stringToSign(request, request.instant());
+        }
+
+        /** Contains the canonical request in full, not its digest. */
+        private String stringToSign(SignedRequest request, Instant time) {
             return algorithm
-                    + "\n" + TIMESTAMP.format(request.instant())
+                    + "\n" + TIMESTAMP.format(time)
                     + "\n" + String.join("/", date, region, SERVICE, terminator())
                     + "\n" + request.method()
                     + "\n" + request.resource()
@@ -125,8 +152,12 @@ sealed interface Authorization {
 
         @Override
         public String sign(SignedRequest request, String secret) {
+            return sign(stringToSign(request), secret);
+        }
+
+        private String sign(String text, String secret) {
             byte[] key = (version + secret).getBytes(StandardCharsets.UTF_8);
-            for (String part : new String[] {date, region, SERVICE, terminator(), stringToSign(request)}) {
+            for (String part : new String[] {date, region, SERVICE, terminator(), text}) {
                 key = Digest.hmac("HmacSHA256", key, part);
             }
             return HexFormat.of().formatHex(key);

@@ -19,15 +19,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatusCode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request to the 2015 API. It is checked in the order of contract section 1.12: route and version here, then the
+ * A request to the XML API of 2015 or, by its version header, to the JSON API of 2026. It is checked in the order of contract section 1.12: route and version here, then the
  * credentials by {@link MnsAuthenticator}, then the arguments of the controller method from left to right.
  */
 final class MnsCall extends AlibabaCall {
 
     static final String VERSION_HEADER = "x-mns-version";
-    private static final String VERSION = "2015-06-06";
+    private static final String XML_VERSION = "2015-06-06";
 
     /** Enough for a batch of 64 KB with every character written as a character reference, plus its markup. */
     private static final int MAX_BODY_BYTES = 1 << 20;
@@ -37,12 +39,19 @@ final class MnsCall extends AlibabaCall {
 
     private final String requestId = Ids.newRequestId();
     private final long startNanos = System.nanoTime();
+    private final boolean isJson;
     private MnsPath path = new MnsPath("", "/");
     private Query query = new Query(Map.of());
     private @Nullable XmlElement document;
+    private @Nullable ObjectNode json;
 
     MnsCall(ApiRequest request, MnsSettings settings) {
         super(request, settings);
+        this.isJson = JsonApi.VERSION.equals(request.header(VERSION_HEADER));
+    }
+
+    boolean isJson() {
+        return isJson;
     }
 
     @Override
@@ -59,7 +68,7 @@ final class MnsCall extends AlibabaCall {
             throw MnsErrors.throttled();
         }
         query = Query.parse(request.query());
-        return path.resource();
+        return isJson ? JsonApi.PATH + path.resource() : path.resource();
     }
 
     @Override
@@ -77,14 +86,16 @@ final class MnsCall extends AlibabaCall {
             notes().recordDestination(destination);
         }
         String version = request().header(VERSION_HEADER);
-        if (version != null && !version.equals(VERSION)) {
+        if (version != null && !isJson && !version.equals(XML_VERSION)) {
             throw MnsErrors.invalidVersion(version);
         }
     }
 
     @Override
     protected MnsException noSuchOperation() {
-        return MnsErrors.invalidRequestUrl(request().method(), request().path());
+        return isJson
+                ? MnsErrors.notInJson(request().method(), request().path())
+                : MnsErrors.invalidRequestUrl(request().method(), request().path());
     }
 
     SignedRequest signedRequest() {
@@ -109,6 +120,18 @@ final class MnsCall extends AlibabaCall {
             document = XmlReader.read(request().body());
         }
         return document;
+    }
+
+    /**
+     * Like {@link #document}, for the JSON API.
+     *
+     * @throws MnsException if the body is not a JSON object
+     */
+    ObjectNode json() {
+        if (json == null) {
+            json = JsonBinder.parse(request().body());
+        }
+        return json;
     }
 
     @Override
@@ -141,21 +164,36 @@ final class MnsCall extends AlibabaCall {
     @Override
     protected void render(@Nullable Object body, ApiResponse response) {
         response.header("x-mns-request-id", requestId)
-                .header(VERSION_HEADER, VERSION)
+                .header(VERSION_HEADER, isJson ? JsonApi.VERSION : XML_VERSION)
                 .header("Server", "AliyunMQS")
-                .header("x-mns-response-format", "xml")
+                .header("x-mns-response-format", isJson ? "json" : "xml")
                 .header("x-mns-account-type", "")
                 .header(
                         "x-mns-netty-total-time",
                         Long.toString(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)))
                 .header("x-mns-threadpool-wait-time", "0");
-        if (body instanceof SigningCertificate certificate) {
+        if (isJson) {
+            renderJson(body, response);
+        } else if (body instanceof SigningCertificate certificate) {
             response.contentType(SigningCertificate.CONTENT_TYPE)
                     .body(certificate.pem().getBytes(StandardCharsets.US_ASCII));
         } else if (body != null) {
             response.contentType(XmlWriter.CONTENT_TYPE).body(XmlBinder.write(body));
         } else {
             response.contentType(XmlWriter.CONTENT_TYPE);
+        }
+    }
+
+    private void renderJson(@Nullable Object body, ApiResponse response) {
+        response.contentType(JsonBinder.CONTENT_TYPE);
+        if (body != null) {
+            // the result of a batch that failed in part is an error object too (JSON contract section 4)
+            response.body(JsonBinder.write(
+                    HttpStatusCode.valueOf(response.status()).isError()
+                            ? JsonBinder.toTree(body)
+                                    .put("RequestId", requestId)
+                                    .put("HostId", hostId())
+                            : body));
         }
     }
 }

@@ -10,7 +10,7 @@ import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Resolves arguments of the type {@link MnsCaller}, in both APIs of MNS. */
+/** Resolves arguments of the type {@link MnsCaller}, in all MNS APIs. */
 @Component
 class MnsCallerResolver implements ApiArgumentResolver {
 

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
-/** Turns every failure of a request to either MNS API into an error document (contract section 1.10). */
+/** Turns every failure of a request to an MNS API into an error document (contract section 1.10). */
 @RestControllerAdvice(basePackageClasses = MnsCaller.class)
 class MnsControllerAdvice {
 

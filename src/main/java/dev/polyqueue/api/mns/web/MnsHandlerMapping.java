@@ -7,11 +7,12 @@ import dev.polyqueue.api.mns.xml.RootElement;
 import dev.polyqueue.engine.queue.Api;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.mvc.condition.RequestCondition;
 
-/** Maps MNS requests to controller methods: by method, path and parameters as usual, and by {@link RootElement}. */
+/** Maps MNS requests to controller methods: by method, path and parameters as usual, and by {@link RootElement} or {@link BodyMember}. */
 @Component
 class MnsHandlerMapping extends ApiHandlerMapping {
 
@@ -22,31 +23,32 @@ class MnsHandlerMapping extends ApiHandlerMapping {
     @Override
     protected @Nullable RequestCondition<?> getCustomMethodCondition(Method method) {
         RootElement root = method.getAnnotation(RootElement.class);
-        return root == null ? null : new RootElementCondition(root.value());
+        if (root != null) {
+            return new BodyCondition(call -> call.document().name().equals(root.value()));
+        }
+        BodyMember member = method.getAnnotation(BodyMember.class);
+        return member == null ? null : new BodyCondition(call -> call.json().hasNonNull(member.value()));
     }
 
-    /** Matches requests whose body is an XML document with this root element. */
-    private record RootElementCondition(String name) implements RequestCondition<RootElementCondition> {
+    /** Matches requests whose body can be parsed and passes a test. */
+    private record BodyCondition(Predicate<MnsCall> matches) implements RequestCondition<BodyCondition> {
 
         @Override
-        public @Nullable RootElementCondition getMatchingCondition(HttpServletRequest request) {
+        public @Nullable BodyCondition getMatchingCondition(HttpServletRequest request) {
             try {
-                return ApiCall.find(request) instanceof MnsCall call
-                                && call.document().name().equals(name)
-                        ? this
-                        : null;
+                return ApiCall.find(request) instanceof MnsCall call && matches.test(call) ? this : null;
             } catch (MnsException malformed) {
                 return null; // reported later, after the credentials and the queue have been checked
             }
         }
 
         @Override
-        public RootElementCondition combine(RootElementCondition ofMethod) {
+        public BodyCondition combine(BodyCondition ofMethod) {
             return ofMethod;
         }
 
         @Override
-        public int compareTo(RootElementCondition other, HttpServletRequest request) {
+        public int compareTo(BodyCondition other, HttpServletRequest request) {
             return 0;
         }
     }

@@ -32,6 +32,12 @@ class MnsRequestBodyResolver extends MnsArgumentResolver {
         boolean isAbsent = call.request().body().length == 0
                 && !Objects.requireNonNull(parameter.getParameterAnnotation(RequestBody.class))
                         .required();
-        return isAbsent ? null : requests.read(call.document(), parameter.getParameterType());
+        if (isAbsent) {
+            return null;
+        }
+        Class<?> type = parameter.getParameterType();
+        return call.isJson()
+                ? requests.validate(JsonBinder.bind(call.json(), type))
+                : requests.read(call.document(), type);
     }
 }

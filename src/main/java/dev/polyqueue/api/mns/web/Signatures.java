@@ -6,8 +6,6 @@ import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.security.keys.Key;
 import dev.polyqueue.security.keys.Keys;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
 
@@ -44,8 +42,7 @@ final class Signatures {
         if (key == null) {
             throw MnsErrors.unknownAccessKey();
         }
-        byte[] expected = authorization.sign(request, key.secret()).getBytes(StandardCharsets.UTF_8);
-        if (!MessageDigest.isEqual(authorization.signature().getBytes(StandardCharsets.UTF_8), expected)) {
+        if (!authorization.verify(request, key.secret())) {
             throw MnsErrors.wrongSignature(authorization.stringToSign(request));
         }
         String contentMd5 = request.header("Content-MD5");

@@ -12,7 +12,7 @@ class MnsConformancePageTest {
     private final ConformancePage page = ConformancePage.of(
             "mns",
             "Alibaba Cloud MNS",
-            "8 is what goes wrong easily, A the acceptance checks, and M the\n[management API](../contract/mns-open.md).",
+            "8 is what goes wrong easily, A the acceptance checks, M the\n[management API](../contract/mns-open.md), and J the [JSON API](../contract/smq-json.md).",
             "dev.polyqueue.api.mns");
 
     @Test

@@ -1,0 +1,26 @@
+package dev.polyqueue.api.mns.json;
+
+import dev.polyqueue.api.mns.message.BatchSendResult;
+import dev.polyqueue.api.mns.message.RefusedMessage;
+import dev.polyqueue.api.mns.message.SendMessageResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of one message of a batch: its ID and digest if it was sent, and otherwise an error.
+ *
+ * @param messageBodyMD5 the MD5 digest of the body in UTF-8, in upper-case hexadecimal digits
+ */
+record JsonBatchSendResult(
+        @Nullable String messageId,
+        @Nullable String messageBodyMD5,
+        @Nullable String errorCode,
+        @Nullable String errorMessage) {
+
+    static JsonBatchSendResult of(BatchSendResult result) {
+        if (result instanceof RefusedMessage refused) {
+            return new JsonBatchSendResult(null, null, refused.errorCode(), refused.errorMessage());
+        }
+        SendMessageResponse sent = (SendMessageResponse) result;
+        return new JsonBatchSendResult(sent.messageId(), sent.messageBodyMD5(), null, null);
+    }
+}

@@ -1,0 +1,170 @@
+package dev.polyqueue.api.mns.json;
+
+import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.api.mns.Limits;
+import dev.polyqueue.api.mns.MnsCaller;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.message.ChangeMessageVisibilityResponse;
+import dev.polyqueue.api.mns.message.MnsMessageService;
+import dev.polyqueue.api.mns.web.BodyMember;
+import dev.polyqueue.api.mns.web.JsonApi;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.queue.Queue;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.hibernate.validator.constraints.Range;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+
+/** The operations on the messages of a queue (contract section 2). */
+@ApiController(Api.MNS)
+@RequestMapping(JsonApi.PATH + "/queues/{queueName}/messages")
+@Tag(name = "Messages", description = "Send, peek at, receive and delete messages")
+class JsonMessageController {
+
+    private final MnsMessageService messages;
+    private final RequestReader requests;
+
+    JsonMessageController(MnsMessageService messages, RequestReader requests) {
+        this.messages = messages;
+        this.requests = requests;
+    }
+
+    /**
+     * Send a message. For a delayed message, the response has a {@code ReceiptHandle}. You can use it to delete the
+     * message or change its visibility until the delay ends.
+     */
+    @PostMapping
+    @ResponseStatus(HttpStatus.CREATED)
+    CompletableFuture<JsonSendResponse> sendMessage(
+            @PathVariable("queueName") Queue queue, @Valid @RequestBody JsonSendRequest request) {
+        return messages.send(queue, requests.validate(request.toRequest())).thenApply(JsonSendResponse::of);
+    }
+
+    /**
+     * Send up to 16 messages. All of them together can have at most 65536 bytes. If some are refused, the others are
+     * still sent, but the response is a 500 with an entry for each message.
+     */
+    @PostMapping
+    @BodyMember("Messages")
+    CompletableFuture<ResponseEntity<JsonBatchSendResponse>> batchSendMessage(
+            MnsCaller caller,
+            @PathVariable("queueName") Queue queue,
+            @Valid @RequestBody JsonBatchSendRequest request) {
+        return messages.sendBatch(caller, queue, request.messages(), JsonSendRequest::toRequest)
+                .thenApply(response -> ResponseEntity.status(
+                                response.allSent() ? HttpStatus.CREATED : HttpStatus.INTERNAL_SERVER_ERROR)
+                        .body(JsonBatchSendResponse.of(response)));
+    }
+
+    /**
+     * Receive a message. Returns the first message with the lowest priority number, and hides it for the queue's
+     * {@code VisibilityTimeout}. Delete it before that ends. If there is no message, the response is 404.
+     *
+     * @param waitseconds how long to wait for a message. Default: the queue's {@code PollingWaitSeconds}
+     */
+    @GetMapping
+    CompletableFuture<JsonReceivedMessage> receiveMessage(
+            MnsCaller caller,
+            @PathVariable("queueName") Queue queue,
+            @RequestParam(required = false) @Range(min = 0, max = Limits.MAX_WAIT) @Nullable Integer waitseconds) {
+        return messages.receive(caller, queue, 1, waitseconds)
+                .thenApply(received -> JsonReceivedMessage.of(received.get(0)));
+    }
+
+    /**
+     * Receive up to 16 messages. Returns as soon as there is at least one. The response is always a list, even for 1.
+     *
+     * @param numOfMessages the maximum number of messages
+     * @param waitseconds how long to wait for a message. Default: the queue's {@code PollingWaitSeconds}
+     */
+    @GetMapping(params = "numOfMessages")
+    CompletableFuture<JsonBatchReceiveResponse> batchReceiveMessage(
+            MnsCaller caller,
+            @PathVariable("queueName") Queue queue,
+            @RequestParam @Range(min = 1, max = Limits.MAX_BATCH_ENTRIES) Integer numOfMessages,
+            @RequestParam(required = false) @Range(min = 0, max = Limits.MAX_WAIT) @Nullable Integer waitseconds) {
+        return messages.receive(caller, queue, numOfMessages, waitseconds).thenApply(JsonBatchReceiveResponse::of);
+    }
+
+    /**
+     * Peek at a message. Returns the message that a receive would get now, without changing it. If there is no message,
+     * the response is 404.
+     */
+    @GetMapping(params = "peekonly=true")
+    CompletableFuture<JsonPeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
+        return messages.peek(queue, 1).thenApply(peeked -> JsonPeekedMessage.of(peeked.get(0)));
+    }
+
+    /**
+     * Peek at up to 16 messages. The response is always a list, even for 1.
+     *
+     * @param numOfMessages the maximum number of messages
+     */
+    @GetMapping(params = {"peekonly=true", "numOfMessages"})
+    CompletableFuture<JsonBatchPeekResponse> batchPeekMessage(
+            @PathVariable("queueName") Queue queue,
+            @RequestParam @Range(min = 1, max = Limits.MAX_BATCH_ENTRIES) Integer numOfMessages) {
+        return messages.peek(queue, numOfMessages).thenApply(JsonBatchPeekResponse::of);
+    }
+
+    /**
+     * Change a message's visibility timeout. The response has a new receipt handle. The old one is no longer valid,
+     * unless {@code polyqueue.mns.strict-handles} is off. A delayed message stays delayed for the new time.
+     *
+     * @param receiptHandle the message's latest receipt handle
+     * @param visibilityTimeout in seconds, from now
+     */
+    @PutMapping
+    CompletableFuture<ChangeMessageVisibilityResponse> changeMessageVisibility(
+            @PathVariable("queueName") Queue queue,
+            @RequestParam("ReceiptHandle") String receiptHandle,
+            @RequestParam("VisibilityTimeout") @Range(min = 1, max = Limits.MAX_VISIBILITY_TIMEOUT)
+                    Integer visibilityTimeout) {
+        return messages.changeVisibility(queue, receiptHandle, Duration.ofSeconds(visibilityTimeout));
+    }
+
+    /**
+     * Delete a message.
+     *
+     * @param receiptHandle the message's latest receipt handle
+     */
+    @DeleteMapping(params = "ReceiptHandle")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    CompletableFuture<Void> deleteMessage(
+            @PathVariable("queueName") Queue queue, @RequestParam("ReceiptHandle") String receiptHandle) {
+        return messages.delete(queue, receiptHandle);
+    }
+
+    /**
+     * Delete up to 16 messages. If some cannot be deleted, the response is a 404 that lists them. The others are still
+     * deleted.
+     */
+    @DeleteMapping
+    CompletableFuture<ResponseEntity<JsonBatchDeleteResponse>> batchDeleteMessage(
+            MnsCaller caller,
+            @PathVariable("queueName") Queue queue,
+            @Valid @RequestBody(required = false) @Nullable JsonBatchDeleteRequest request) {
+        if (request == null) {
+            throw MnsErrors.missingParameter("ReceiptHandle"); // probably a DeleteMessage without its handle
+        }
+        return messages.deleteBatch(caller, queue, request.receiptHandles())
+                .thenApply(response -> response.error().isEmpty()
+                        ? ResponseEntity.noContent().build()
+                        : ResponseEntity.status(HttpStatus.NOT_FOUND)
+                                .body(JsonBatchDeleteResponse.of(response.error())));
+    }
+}

@@ -1,0 +1,18 @@
+package dev.polyqueue.api.mns.json;
+
+import dev.polyqueue.api.mns.message.SendMessageResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message that was sent.
+ *
+ * @param messageBodyMD5 the MD5 digest of the body in UTF-8, in upper-case hexadecimal digits
+ * @param receiptHandle only for delayed messages
+ */
+record JsonSendResponse(
+        String messageId, String messageBodyMD5, @Nullable String receiptHandle) {
+
+    static JsonSendResponse of(SendMessageResponse sent) {
+        return new JsonSendResponse(sent.messageId(), sent.messageBodyMD5(), sent.receiptHandle());
+    }
+}

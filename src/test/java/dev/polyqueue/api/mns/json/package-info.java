@@ -1,0 +1,5 @@
+/** Tests of the JSON API for MNS messages. Sections are those of {@code docs/contract/smq-json.md}. */
+@NullMarked
+package dev.polyqueue.api.mns.json;
+
+import org.jspecify.annotations.NullMarked;
