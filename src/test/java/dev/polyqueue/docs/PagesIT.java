@@ -54,6 +54,15 @@ class PagesIT {
     /** Text that the commands of a page must print. */
     private static final Map<String, List<String>> PRINTED = Map.of(
             "docs/guides/first-message.md", List.of("<Body>Hello</Body>", "\"Body\": \"Hello\""),
+            "docs/guides/mns.md",
+                    List.of(
+                            "<MessageBody>Hello</MessageBody>",
+                            "<ActiveMessages>1<",
+                            "<InactiveMessages>1<",
+                            "<DelayMessages>1<",
+                            "old handle: 404\nnew handle: 204",
+                            "\"MessageBody\":\"Two\"",
+                            "\"MessageBody\":\"Hello in JSON\""),
             "docs/guides/sns.md", List.of("Hello", "its filter policy does not match"),
             "docs/guides/moving-from-localstack.md", List.of("/000000000000/from-localstack']", "Hello\nhello/world"),
             "docs/guides/oci-queue.md",
