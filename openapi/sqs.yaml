@@ -35,7 +35,8 @@ tags:
   - name: Dead letters
     description: >-
       Find the sources of a dead-letter queue, and move its messages back. First run the examples for dead letters of
-      *CreateQueue*, *SetQueueAttributes* and *SendMessageBatch*
+      *CreateQueue*, *SetQueueAttributes* and *SendMessageBatch*. The task moves one message a second, so send that batch several
+      times if you want to cancel it
   - name: Cleaning up
     description: Delete messages and queues
 
@@ -279,8 +280,8 @@ paths:
                 Attributes: {$ref: '#/components/schemas/SettableAttributes'}
             examples:
               visibility-timeout:
-                summary: Hide received messages for 45 seconds
-                value: {QueueUrl: http://localhost:9324/000000000000/orders, Attributes: {VisibilityTimeout: '45'}}
+                summary: Hide received messages for ten minutes
+                value: {QueueUrl: http://localhost:9324/000000000000/orders, Attributes: {VisibilityTimeout: '600'}}
               dead-letters:
                 summary: Move messages to the queue for dead letters after five receives
                 value:
@@ -373,7 +374,7 @@ paths:
                 additionalProperties: false
                 properties:
                   Attributes: {$ref: '#/components/schemas/QueueAttributes'}
-              example: {Attributes: {QueueArn: arn:aws:sqs:us-east-1:000000000000:orders, VisibilityTimeout: '45'}}
+              example: {Attributes: {QueueArn: arn:aws:sqs:us-east-1:000000000000:orders, VisibilityTimeout: '600'}}
         '400':
           description: Request refused
           headers:

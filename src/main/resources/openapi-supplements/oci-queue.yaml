@@ -316,7 +316,7 @@ operations:
       '413': {$ref: '#/components/responses/TooLarge'}
   GetMessages:
     parameters:
-      visibilityInSeconds: {description: "Seconds to hide the returned messages. Default: the queue's value"}
+      visibilityInSeconds: {description: "Seconds to hide the returned messages. Default: the queue's value", example: 600}
       timeoutInSeconds: {description: "Seconds to wait for a message. Default: the queue's value", example: 2}
       limit: {example: 20}
     responses:

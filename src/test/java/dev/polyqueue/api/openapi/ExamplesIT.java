@@ -75,12 +75,15 @@ class ExamplesIT {
         Story story = Story.of(name, caller);
         for (Operation operation : Document.of(name).operations()) {
             story.prepare(operation);
-            Operation.Example example = operation.examples().get(0);
+            for (Operation.Example example : operation.examples()) {
+                // the SQS document asks for its dead-letter examples too
+                if (example.equals(operation.examples().get(0)) || example.name().startsWith("dead-letter")) {
+                    Answer answer = caller.send(operation, example, story::fill);
 
-            Answer answer = caller.send(operation, example, story::fill);
-
-            assertThat(answer.status()).as("%s: %s", operation.id(), answer).isBetween(200, 299);
-            story.learnFrom(operation, example, answer);
+                    assertThat(answer.status()).as("%s: %s", operation.id(), answer).isBetween(200, 299);
+                    story.learnFrom(operation, example, answer);
+                }
+            }
         }
     }
 
