@@ -1051,6 +1051,7 @@ paths:
           format: int32
           maximum: 43200
           minimum: 0
+        example: 600
       - name: timeoutInSeconds
         in: query
         description: "Seconds to wait for a message. Default: the queue's value"

@@ -1908,6 +1908,7 @@ x-operation-order:
 - createAccount
 - declareQueues
 - getAccount
+- getOciConfig
 - deleteAccount
 - resetAccount
 - listSnapshots

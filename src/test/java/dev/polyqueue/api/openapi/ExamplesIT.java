@@ -77,10 +77,13 @@ class ExamplesIT {
             story.prepare(operation);
             for (Operation.Example example : operation.examples()) {
                 // the SQS document asks for its dead-letter examples too
-                if (example.equals(operation.examples().get(0)) || example.name().startsWith("dead-letter")) {
+                if (example.equals(operation.examples().get(0))
+                        || example.name().startsWith("dead-letter")) {
                     Answer answer = caller.send(operation, example, story::fill);
 
-                    assertThat(answer.status()).as("%s: %s", operation.id(), answer).isBetween(200, 299);
+                    assertThat(answer.status())
+                            .as("%s: %s", operation.id(), answer)
+                            .isBetween(200, 299);
                     story.learnFrom(operation, example, answer);
                 }
             }
