@@ -36,7 +36,11 @@ metadata = {
         for line in (f"[{group}]", *(f"{name} = {value}" for name, value in entries.items()))
     ],
 }
-files = {f"{package}/{file.name}": file.read_bytes() for file in sorted((source / package).iterdir()) if file.is_file()}
+files = {
+    file.relative_to(source).as_posix(): file.read_bytes()
+    for file in sorted((source / package).rglob("*"))
+    if file.is_file() and "__pycache__" not in file.parts
+}
 files |= {f"{stem}.dist-info/{name}": "\n".join([*lines, ""]).encode() for name, lines in metadata.items()}
 
 name = f"{stem}-py3-none-any.whl"

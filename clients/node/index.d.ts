@@ -2,15 +2,16 @@
  * Gives a test file an account on a Polyqueue server. Call it once, at the top of the file, under Jest, Vitest or
  * node:test.
  *
- * When it returns, the server is running and the AWS_* variables point at the account, so load the application after
- * the call. It raises the runner's timeout to a minute.
+ * When it returns, the server is running and the AWS_* and ALIBABA_CLOUD_* variables point at the account, so load the
+ * application after the call. It raises the runner's timeout to a minute.
  *
  * After each test, it fails the test if a fault hit no request, adds the latest events and requests to a failure,
  * prints the server's warnings, and resets the account. After the file, it deletes the account and restores the
  * variables.
  *
  * Between the import of this package and the call, and again after the file, AWS SDKs get dummy keys and an unreachable
- * endpoint for SQS, SNS, STS and Lambda.
+ * endpoint for SQS, SNS, STS and Lambda. From the import on, requests to the real hosts of SQS, SNS, Lambda, OCI Queue
+ * and MNS are refused.
  */
 export function usePolyqueue(options?: AccountOptions): Polyqueue;
 
@@ -66,7 +67,7 @@ export interface Polyqueue {
    * deleted with the account. Clients also need the endpoint.
    */
   readonly ociConfigFile: string;
-  /** The environment variables that point SQS, SNS, STS and Lambda at this account and hide the user's own credentials. */
+  /** The environment variables that point SQS, SNS, STS and Lambda at this account, and give its keys to Alibaba's SDKs. */
   readonly environment: Record<string, string>;
   /** The endpoint, region and credentials as AWS SDK client options: new SQSClient(polyqueue.aws) */
   readonly aws: { endpoint: string; region: string; credentials: { accessKeyId: string; secretAccessKey: string } };

@@ -8,7 +8,7 @@ const { join } = require('node:path');
 const { URL, URLSearchParams } = require('node:url');
 const { run, runSync, serverUrl } = require('./bridge');
 const { Triggers } = require('./triggers');
-const { awsVariables } = require('./variables');
+const { sdkVariables } = require('./variables');
 
 const RESPONSE_MILLIS = 120_000;
 const LONGEST_WAIT_MILLIS = 600_000; // the server's limit
@@ -61,7 +61,7 @@ class Polyqueue {
   }
 
   get environment() {
-    return { ...awsVariables(this), AWS_REGION: this.region, AWS_DEFAULT_REGION: this.region };
+    return { ...sdkVariables(this), AWS_REGION: this.region, AWS_DEFAULT_REGION: this.region };
   }
 
   get aws() {

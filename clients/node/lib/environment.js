@@ -1,28 +1,29 @@
 'use strict';
 
-const https = require('node:https');
-const { syncBuiltinESMExports } = require('node:module');
+const path = require('node:path');
 const { URL } = require('node:url');
+const { refuseQueueHosts } = require('./hosts');
 const { mainProcess, shared } = require('./main-context');
-const { awsVariables } = require('./variables');
+const { sdkVariables } = require('./variables');
 
 /** The variables that would select other credentials, or make SDKs ignore our endpoints. */
 const OVERRIDING = new RegExp(
   '^AWS_(IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE' +
-    '|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)$',
+    '|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)$' +
+    '|^(ALIBABA_?CLOUD|ALICLOUD)_(ACCESS_KEY.*|SECRET_KEY|SECURITY_TOKEN|PROFILE|ROLE_.*|OIDC_.*|CREDENTIALS_.*|ECS_METADATA)$',
 );
-/** Keys that AWS refuses, and a closed port. */
+/** Keys that the clouds refuse, and a closed port. */
 const NO_ACCOUNT = { endpoint: 'http://127.0.0.1:1', accessKeyId: 'polyqueue-dummy', secretAccessKey: 'polyqueue-dummy' };
-const AWS_QUEUE_HOST = /(^|\.)(sqs|sns|queue|lambda)(-fips)?\.(.+\.)?(amazonaws\.com(\.cn)?|api\.aws)$/;
+const PRELOAD = `--require ${JSON.stringify(path.join(__dirname, 'preload.js'))}`;
 
 /**
- * Keeps AWS SDKs away from AWS while there is no account, in this process and its children. This lasts as long as the
+ * Keeps SDKs away from the clouds while there is no account, in this process and its children. This lasts as long as the
  * process or, under Jest, the test file's copy of process.env. Returns a function that restores the original variables
  * for Jest's next file.
  */
 function isolate() {
   shared.releaseProcess?.();
-  const variables = awsVariables(NO_ACCOUNT);
+  const variables = sdkVariables(NO_ACCOUNT);
   if (process.env === mainProcess.env) {
     redirectProcess(variables);
     return () => {};
@@ -36,7 +37,7 @@ function isolate() {
   return () => shared.releaseProcess?.();
 }
 
-/** Points AWS SDKs at an account, in this process and its children. Returns a function that restores the variables. */
+/** Points SDKs at an account, in this process and its children. Returns a function that restores the variables. */
 function pointAt({ environment }) {
   // Under Jest, process.env is a copy, and child processes inherit the original
   const restoreCopy = process.env === mainProcess.env ? undefined : redirect(process.env, environment);
@@ -48,32 +49,12 @@ function pointAt({ environment }) {
 }
 
 function redirectProcess(variables) {
-  if (shared.redirections === undefined) refuseAwsQueues();
-  shared.redirections = (shared.redirections ?? 0) + 1;
+  const allowQueueHosts = refuseQueueHosts();
   const restore = redirect(mainProcess.env, variables);
   return () => {
     restore();
-    shared.redirections--;
+    allowQueueHosts();
   };
-}
-
-/**
- * Stops the clients that variables cannot reach: those that have read the developer's keys before this package was
- * loaded, and those that take their endpoint from the URL of a real queue.
- */
-function refuseAwsQueues() {
-  const { request } = https;
-  https.request = function (...args) {
-    const [target] = args;
-    const host = typeof target === 'string' ? new URL(target).hostname : (target?.hostname ?? target?.host);
-    if (shared.redirections > 0 && AWS_QUEUE_HOST.test(host)) {
-      throw new Error(
-        `polyqueue-test has refused a request to ${host}. Load the application after usePolyqueue, and give it the URLs of the test's queues`,
-      );
-    }
-    return request.apply(this, args);
-  };
-  syncBuiltinESMExports();
 }
 
 function redirect(env, variables) {
@@ -81,6 +62,7 @@ function redirect(env, variables) {
   const earlier = assign(env, {
     ...Object.fromEntries(overriding.map((name) => [name, undefined])),
     ...variables,
+    NODE_OPTIONS: env.NODE_OPTIONS?.includes(PRELOAD) ? env.NODE_OPTIONS : `${env.NODE_OPTIONS ?? ''} ${PRELOAD}`.trim(),
     ...proxyException(env, new URL(variables.AWS_ENDPOINT_URL_SQS).hostname),
   });
   return () => assign(env, earlier);

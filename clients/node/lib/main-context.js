@@ -4,6 +4,7 @@
 const main = require('node:vm').runInThisContext('globalThis');
 
 module.exports = {
+  mainGlobal: main,
   mainProcess: main.process,
   shared: (main[Symbol.for(`polyqueue-test ${__dirname}`)] ??= {}),
 };

@@ -12,8 +12,8 @@ function lambdaVariables(endpoint, env) {
   return { AWS_ENDPOINT_URL_LAMBDA: url, [LAMBDA_MARK]: url };
 }
 
-/** The variables that point SQS, SNS, STS and Lambda at an endpoint and hide the user's own credentials. */
-function awsVariables({ endpoint, accessKeyId, secretAccessKey }) {
+/** The variables that point SQS, SNS, STS and Lambda at an endpoint and replace the user's AWS and Alibaba credentials. */
+function sdkVariables({ endpoint, accessKeyId, secretAccessKey }) {
   return {
     AWS_ENDPOINT_URL_SQS: endpoint,
     AWS_ENDPOINT_URL_SNS: endpoint,
@@ -24,7 +24,9 @@ function awsVariables({ endpoint, accessKeyId, secretAccessKey }) {
     AWS_CONFIG_FILE: devNull,
     AWS_SHARED_CREDENTIALS_FILE: devNull,
     AWS_EC2_METADATA_DISABLED: 'true',
+    ALIBABA_CLOUD_ACCESS_KEY_ID: accessKeyId,
+    ALIBABA_CLOUD_ACCESS_KEY_SECRET: secretAccessKey,
   };
 }
 
-module.exports = { awsVariables };
+module.exports = { sdkVariables };

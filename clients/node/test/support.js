@@ -16,7 +16,7 @@ function createProject(test, files) {
   for (const name of ['package.json', ...require('../package.json').files]) {
     fs.cpSync(path.join(PACKAGE, name), file('node_modules/polyqueue-test', name), { recursive: true });
   }
-  for (const name of ['jest', 'vitest', '@aws-sdk', '@jest', 'typescript']) {
+  for (const name of ['jest', 'vitest', '@aws-sdk', '@jest', 'typescript', 'oci-common', 'oci-queue', '@alicloud']) {
     fs.symlinkSync(path.join(PACKAGE, 'node_modules', name), file('node_modules', name));
   }
   for (const [name, text] of Object.entries({ 'package.json': '{}', ...files })) {

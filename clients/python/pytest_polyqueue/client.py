@@ -114,7 +114,7 @@ class Polyqueue:
 
     @property
     def environment(self) -> dict[str, str]:
-        """The variables that point SQS, SNS, STS and Lambda at this account and hide the user's own credentials."""
+        """The variables that point SQS, SNS, STS and Lambda at this account, and give its keys to Alibaba's SDKs."""
         return {
             **endpoint_variables(self.endpoint),
             "AWS_ACCESS_KEY_ID": self.access_key_id,
@@ -124,6 +124,8 @@ class Polyqueue:
             "AWS_CONFIG_FILE": os.devnull,
             "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
             "AWS_EC2_METADATA_DISABLED": "true",
+            "ALIBABA_CLOUD_ACCESS_KEY_ID": self.access_key_id,
+            "ALIBABA_CLOUD_ACCESS_KEY_SECRET": self.secret_access_key,
         }
 
     @property

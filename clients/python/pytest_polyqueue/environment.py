@@ -1,4 +1,4 @@
-"""Points AWS SDKs at an account, and keeps them away from AWS while there is none, in this process and its children."""
+"""Points SDKs at an account, and keeps them away from the clouds while there is none, in this process and its children."""
 
 import contextlib
 import copy
@@ -14,11 +14,14 @@ from typing import Any
 import pytest
 
 from .client import LAMBDA_MARK, Polyqueue, endpoint_variables
+from .hosts import refusing_queue_hosts
 
 # The variables that would select other credentials, or make SDKs ignore our endpoints
 OVERRIDING = re.compile(
     r"AWS_(IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE"
     r"|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)"
+    r"|(ALIBABA_?CLOUD|ALICLOUD)_(ACCESS_KEY.*|SECRET_KEY|SECURITY_TOKEN|PROFILE"
+    r"|ROLE_.*|OIDC_.*|CREDENTIALS_.*|ECS_METADATA)"
 )
 DUMMY_KEYS = {
     "AWS_ACCESS_KEY_ID": "polyqueue-dummy",
@@ -26,7 +29,10 @@ DUMMY_KEYS = {
     "AWS_CONFIG_FILE": str(Path(__file__).with_name("aws-config.ini")),
     "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
     "AWS_EC2_METADATA_DISABLED": "true",
+    "ALIBABA_CLOUD_ACCESS_KEY_ID": "polyqueue-dummy",
+    "ALIBABA_CLOUD_ACCESS_KEY_SECRET": "polyqueue-dummy",
 }
+CHILD_PATH = str(Path(__file__).with_name("child"))
 # Port 1 is closed. The path is a hint for whoever reads the SDK's error, which quotes the URL
 DEAD_ENDPOINT = "http://127.0.0.1:1/pytest-polyqueue-has-no-account-yet"
 AWS_ENDPOINT = re.compile(r".*\.(amazonaws\.com(\.cn)?|api\.aws)/?")
@@ -41,7 +47,7 @@ def pointing_at(account: Polyqueue) -> Iterator[None]:
 
 
 def dummy_keys() -> contextlib.AbstractContextManager[None]:
-    """Replaces the developer's credentials by keys that AWS refuses."""
+    """Replaces the developer's credentials with dummy keys, and refuses the real hosts of OCI Queue and MNS."""
     return _credentials(DUMMY_KEYS)
 
 
@@ -52,7 +58,8 @@ def dead_endpoints() -> contextlib.AbstractContextManager[None]:
 
 @contextlib.contextmanager
 def _credentials(variables: Mapping[str, str]) -> Iterator[None]:
-    with _variables({**dict.fromkeys(filter(OVERRIDING.fullmatch, os.environ)), **variables}):
+    overriding = dict.fromkeys(filter(OVERRIDING.fullmatch, os.environ))
+    with _variables({**overriding, **variables, **_child_path()}), refusing_queue_hosts():
         # boto3.client() uses a default session, which keeps the first credentials that it has read
         earlier = _replace_default_session(None)
         try:
@@ -78,6 +85,13 @@ def _assign(values: Mapping[str, str | None]) -> None:
             os.environ.pop(name, None)
         else:
             os.environ[name] = value
+
+
+def _child_path() -> dict[str, str]:
+    path = os.environ.get("PYTHONPATH", "")
+    if CHILD_PATH in path.split(os.pathsep):
+        return {}
+    return {"PYTHONPATH": os.pathsep.join(filter(None, (CHILD_PATH, path)))}
 
 
 def _proxy_exception(endpoint: str) -> dict[str, str]:

@@ -305,7 +305,7 @@ def polyqueue_session(pytestconfig: pytest.Config) -> Polyqueue:
 
 @pytest.fixture
 def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
-    """The test's account, with its clock, faults and checks. The AWS_* variables point at it.
+    """The test's account, with its clock, faults and checks. The AWS_* and ALIBABA_CLOUD_* variables point at it.
 
     After the test, a shared account is reset, and an account created for this test is deleted. The server's warnings
     about the account become a ``PolyqueueWarning`` each.

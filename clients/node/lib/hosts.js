@@ -1,0 +1,77 @@
+'use strict';
+// Refuses requests to the clouds' queue services, before any name is looked up or any proxy is called. This stops the
+// clients that variables cannot reach: Oracle's and Alibaba's, and those AWS clients that have read the developer's keys
+// before this package was loaded or that take their endpoint from a real queue's URL.
+
+const http = require('node:http');
+const https = require('node:https');
+const { syncBuiltinESMExports } = require('node:module');
+const { URL } = require('node:url');
+const { mainGlobal, shared } = require('./main-context');
+
+const SERVICES = [
+  {
+    hosts: /(^|\.)(sqs|sns|queue|lambda)(-fips)?\.(.+\.)?(amazonaws\.com(\.cn)?|api\.aws)\.?$/i,
+    fix: "Load the application after usePolyqueue, and give it the URLs of the test's queues",
+  },
+  {
+    // Each realm has its own domain
+    hosts: /(^|\.)messaging\.[a-z-]+-\d+\.(ds\.)?oci\./i,
+    fix: "Give the application's OCI Queue clients polyqueue.endpoint and polyqueue.ociConfigFile",
+  },
+  {
+    // A storage bucket may be named mns too
+    hosts: /(^|\.)(mns|smqproxy)(-[a-z-]+)?\.((?!oss\b)[^.]+\.)?aliyuncs\.com\.?$/i,
+    fix: "Give the application's MNS clients polyqueue.endpoint",
+  },
+];
+
+/** Refuses requests from this thread until the returned function is called. */
+function refuseQueueHosts() {
+  if (shared.refusals === undefined) {
+    shared.refusals = 0;
+    shared.guardedFetches = new WeakSet();
+    for (const module of [http, https]) for (const name of ['request', 'get']) guardRequests(module, name);
+    syncBuiltinESMExports();
+  }
+  guardFetch(mainGlobal);
+  guardFetch(globalThis); // Jest gives each file its own
+  shared.refusals++;
+  return () => shared.refusals--;
+}
+
+function guardRequests(module, name) {
+  const original = module[name];
+  module[name] = function (...args) {
+    for (const target of args.slice(0, 2)) {
+      if (typeof target === 'string') check(hostOf(target));
+      else if (target) check(target.hostname ?? target.host);
+      // A request to a proxy has the real host in its path
+      if (typeof target?.path === 'string') check(hostOf(target.method === 'CONNECT' ? `https://${target.path}` : target.path));
+    }
+    return original.apply(this, args);
+  };
+}
+
+function guardFetch(scope) {
+  const original = scope.fetch;
+  if (!original || shared.guardedFetches.has(original)) return;
+  scope.fetch = async function fetch(resource, options) {
+    check(hostOf(String(resource?.url ?? resource)));
+    return await original(resource, options);
+  };
+  shared.guardedFetches.add(scope.fetch);
+}
+
+function hostOf(url) {
+  return URL.canParse(url) ? new URL(url).hostname : undefined;
+}
+
+function check(host) {
+  const service = shared.refusals > 0 && SERVICES.find(({ hosts }) => hosts.test(host));
+  if (!service) return;
+  const error = new Error(`polyqueue-test has refused a request to ${host}. ${service.fix}`);
+  throw Object.assign(error, { shouldBeRetried: false }); // or Oracle's SDK would retry until the test times out
+}
+
+module.exports = { refuseQueueHosts };

@@ -1,0 +1,123 @@
+"""No test reaches OCI Queue or MNS, and the vendors' other services are left alone.
+
+The vendors' SDKs are not on conda-forge, so these tests use what they are built on: requests for Oracle's, http.client
+for the MNS SDK, and requests and asyncio for Alibaba's generated ones.
+"""
+
+import socketserver
+import threading
+from pathlib import Path
+
+import pytest
+
+HOSTS = (Path(__file__).parents[3] / "src/test/resources/clients/hosts.txt").read_text().splitlines()
+REFUSED = [line.split()[1] for line in HOSTS if line.startswith("refuse")]
+ALLOWED = [line.split()[1] for line in HOSTS if line.startswith("allow")]
+
+# Python calls audit hooks in order, so this one sees only the lookups that the plugin has let through
+APPLICATION = f"""
+import asyncio, http.client, os, sys, pytest, requests
+
+def note_lookup(event, arguments):
+    if event == "socket.getaddrinfo" and arguments[0] not in ("127.0.0.1", "localhost"):
+        with open("lookups.log", "a") as log:
+            print(arguments[0], file=log)
+        raise OSError("unknown host")
+
+sys.addaudithook(note_lookup)
+
+def get(url, **options):
+    with requests.Session() as session:
+        session.trust_env = False
+        session.get(url, **options)
+
+def poll(hosts, error, match=None):
+    proxies = dict.fromkeys(("http", "https"), os.environ["PROXY"])
+    for host in hosts:
+        for call in (
+            lambda: get(f"https://{{host}}"),
+            lambda: http.client.HTTPConnection(host).request("GET", "/queues"),
+            lambda: asyncio.run(asyncio.open_connection(host, 443)),
+            lambda: get(f"https://{{host}}", proxies=proxies),
+            lambda: get(f"http://{{host}}/queues", proxies=proxies),
+        ):
+            with pytest.raises(error, match=match):
+                call()
+
+def poll_the_clouds():
+    poll({REFUSED}, RuntimeError, "has refused a request to .* Give the application's .* polyqueue.endpoint")
+"""
+
+
+@pytest.fixture
+def proxy(project, monkeypatch):
+    """Returns the target of each request to a proxy."""
+    requests = []
+
+    class Proxy(socketserver.StreamRequestHandler):
+        def handle(self):
+            requests.extend(self.rfile.readline().decode().split()[1:2])
+
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Proxy) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        monkeypatch.setenv("PROXY", f"http://127.0.0.1:{server.server_address[1]}")
+        project.makepyfile(application=APPLICATION)
+        (project.path / "lookups.log").touch()
+        yield requests
+        server.shutdown()
+
+
+def lookups(project):
+    return (project.path / "lookups.log").read_text().split()
+
+
+def test_the_queue_hosts_are_refused_at_import_in_tests_and_in_child_processes(project, proxy):
+    (project.mkdir("site") / "sitecustomize.py").write_text("customized = True")
+    project.makepyfile(f"""
+        import application, os, subprocess, sys
+        application.poll_the_clouds()
+
+        def test(polyqueue):
+            application.poll_the_clouds()
+            os.environ["PYTHONPATH"] += os.pathsep + {str(project.path / "site")!r}
+            child = "import application, sitecustomize; application.poll_the_clouds(); assert sitecustomize.customized"
+            subprocess.run([sys.executable, "-c", child], check=True)
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=1)
+
+    assert lookups(project) == []
+    assert proxy == []
+
+
+def test_other_services_and_tests_without_polyqueue_are_left_alone(project, proxy):
+    project.makepyfile(f"""
+        import application
+
+        def test_with(polyqueue): application.poll({ALLOWED}, OSError)
+        def test_without(): application.poll({REFUSED[:1]}, OSError)
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=2)
+
+    hosts = ALLOWED + REFUSED[:1]
+    assert lookups(project) == [host for host in hosts for _ in range(3)]
+    assert proxy == [target for host in hosts for target in (f"{host}:443", f"http://{host}/queues")]
+
+
+def test_alibabas_variables_hold_only_the_accounts_keys(project, monkeypatch):
+    for name in ("ALIBABA_CLOUD_ACCESS_KEY_ID", "ALIBABA_CLOUD_SECURITY_TOKEN", "ALICLOUD_ACCESS_KEY"):
+        monkeypatch.setenv(name, "developer")
+    project.makepyfile("""
+        import os
+
+        def variables(): return {n: v for n, v in os.environ.items() if n.startswith(("ALIBABA", "ALICLOUD"))}
+        def keys(id, secret): return {"ALIBABA_CLOUD_ACCESS_KEY_ID": id, "ALIBABA_CLOUD_ACCESS_KEY_SECRET": secret}
+
+        assert variables() == keys("polyqueue-dummy", "polyqueue-dummy")
+
+        def test_with(polyqueue): assert variables() == keys(polyqueue.access_key_id, polyqueue.secret_access_key)
+        def test_without(): assert list(variables().values()) == ["developer"] * 3
+        """)
+
+    project.runpytest_subprocess().assert_outcomes(passed=2)
