@@ -41,6 +41,8 @@
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
     <aws.lambda.core.version>1.4.0</aws.lambda.core.version>
     <aws.lambda.events.version>3.16.1</aws.lambda.events.version>
+    <oci.sdk.version>3.77.2</oci.sdk.version>
+    <mns.sdk.version>2.0.0</mns.sdk.version>
   </properties>
 
   <!-- Its tests need a server, so they are part of the server's build -->
@@ -107,7 +109,58 @@
       <version>${aws.lambda.events.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>com.oracle.oci.sdk</groupId>
+      <artifactId>oci-java-sdk-queue</artifactId>
+      <version>${oci.sdk.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.aliyun.mns</groupId>
+      <artifactId>aliyun-sdk-mns</artifactId>
+      <version>${mns.sdk.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
+
+  <!-- src/resolver extends a class of Java 18. Stubs of that API let Java 17 build the same jar as later versions -->
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/resolver/resources</directory>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>resolver</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>${project.basedir}/src/resolver/java</compileSourceRoots>
+              <implicit>none</implicit>
+              <compilerArgs>
+                <arg>--patch-module=java.base=${project.basedir}/src/resolver/stubs</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <!-- Adds what Maven Central requires, for scripts/release.sh -->

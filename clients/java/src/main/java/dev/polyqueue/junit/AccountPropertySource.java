@@ -39,7 +39,10 @@ final class AccountPropertySource extends PropertySource<Polyqueue> {
             case "polyqueue.access-key-id" -> account.accessKeyId();
             case "polyqueue.secret-access-key" -> account.secretAccessKey();
             case "polyqueue.tenancy-id" -> account.tenancyId();
-            case "polyqueue.oci-config-file" -> account.ociConfigFile().toString();
+            case "polyqueue.oci-config-file", "spring.cloud.oci.config.file" ->
+                account.ociConfigFile().toString();
+            case "spring.cloud.oci.config.type" -> "FILE";
+            case "spring.cloud.oci.config.profile" -> "DEFAULT";
             default -> null;
         };
     }

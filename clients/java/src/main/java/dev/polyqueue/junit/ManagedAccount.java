@@ -55,7 +55,7 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
     /** Points clients with default configuration at this account. */
     void select() {
         if (frameworkProperties != null) {
-            AwsSystemProperties.select(polyqueue, frameworkProperties);
+            SdkSystemProperties.select(polyqueue, frameworkProperties);
         }
     }
 
@@ -72,7 +72,7 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
             polyqueue.deleteOciConfig();
             return;
         }
-        AwsSystemProperties.release(polyqueue);
+        SdkSystemProperties.release(polyqueue);
         try {
             polyqueue.deleteAccount();
         } finally {

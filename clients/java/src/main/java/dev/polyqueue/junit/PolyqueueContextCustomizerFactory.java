@@ -39,6 +39,7 @@ final class PolyqueueContextCustomizerFactory implements ContextCustomizerFactor
                     : SpringAccount.register(
                             context, ManagedAccount.open(annotation, configuration.getTestClass(), Framework.SPRING));
             context.getEnvironment().getPropertySources().addFirst(new AccountPropertySource(account));
+            SpringQueueClients.connect(context, account);
             ClassLoader loader = context.getClassLoader();
             boolean hasSqs = ClassUtils.isPresent(SQS_SDK, loader);
             boolean hasSns = ClassUtils.isPresent(SNS_SDK, loader);

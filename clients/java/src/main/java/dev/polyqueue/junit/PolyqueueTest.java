@@ -27,6 +27,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * }
  * </pre>
  *
+ * <p>Oracle's and Alibaba's SDKs take no endpoint from system properties. In Spring, their client beans are replaced.
+ * Other clients need {@link Polyqueue#endpoint}. Their requests to the real OCI Queue and MNS are refused until the JVM
+ * exits, except for those of the MNS SDK on Java 17 or through a proxy of its own.
+ *
  * <p>The server comes from the first of these that is available: the running server at {@code POLYQUEUE_URL}, the image
  * {@code POLYQUEUE_IMAGE}, the jar {@code POLYQUEUE_JAR}, or the jar of this library's release. System properties
  * such as {@code polyqueue.url} take precedence over these variables. All tests in a JVM share the server. One started
@@ -55,7 +59,8 @@ public @interface PolyqueueTest {
      * {@code aws.region}, {@code aws.accessKeyId} and {@code aws.secretAccessKey} while the class runs, for clients
      * such as {@code SqsClient.create()}. A JVM has only one set of system properties, so turn this off for tests that
      * should run in parallel. With Quarkus and Micronaut, they are always set. {@code aws.endpointUrlLambda} is set
-     * with them, unless you have an endpoint for Lambda or for all services.
+     * with them, unless you have an endpoint for Lambda or for all services. So are Alibaba's
+     * {@code alibabacloud.*} credentials.
      */
     boolean systemProperties() default true;
 

@@ -16,9 +16,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Redirects AWS clients as soon as JUnit discovers a {@link PolyqueueTest}, and creates a class's account before any of
- * its extensions can start an application. An extension could not do this: extensions run in annotation order, and an
- * unannotated class may start an application that annotated classes share.
+ * Keeps SDKs away from the clouds as soon as JUnit discovers a {@link PolyqueueTest}, and creates a class's account
+ * before any of its extensions can start an application. An extension could not do this: extensions run in annotation
+ * order, and an unannotated class may start an application that annotated classes share.
  *
  * <p>JUnit finds this class in {@code META-INF/services}. It is not meant to be used directly.
  */
@@ -61,8 +61,11 @@ public final class PolyqueueTestListener implements TestExecutionListener {
                 .filter(each -> each.annotation().isPresent() && each.framework() == Framework.QUARKUS)
                 .collect(Collectors.groupingBy(each -> each.type().getClassLoader()));
         redirected = all.stream().filter(this::isRedirected).collect(Collectors.toMap(TestClass::id, each -> each));
+        if (all.stream().anyMatch(each -> each.annotation().isPresent())) {
+            QueueHosts.refuse();
+        }
         if (!redirected.isEmpty()) {
-            AwsSystemProperties.selectNone(this); // static initializers may run before their class has started
+            SdkSystemProperties.selectNone(this); // static initializers may run before their class has started
         }
     }
 
@@ -94,10 +97,10 @@ public final class PolyqueueTestListener implements TestExecutionListener {
         UniqueId id = node.getUniqueIdObject();
         TestClass testClass = redirected.get(id);
         if (testClass != null) {
-            AwsSystemProperties.testStarted(id, true);
+            SdkSystemProperties.testStarted(id, true);
             prepareAccount(testClass);
         } else if (redirected.keySet().stream().noneMatch(each -> each.hasPrefix(id) || id.hasPrefix(each))) {
-            AwsSystemProperties.testStarted(id, false);
+            SdkSystemProperties.testStarted(id, false);
         }
     }
 
@@ -114,7 +117,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
                         testClass.id,
                         () -> ManagedAccount.open(annotation, testClass.type(), testClass.framework()));
             } else if (scope == AccountScope.TEST) {
-                AwsSystemProperties.selectNone(testClass.id); // hides the account of an earlier application
+                SdkSystemProperties.selectNone(testClass.id); // hides the account of an earlier application
             }
         });
     }
@@ -130,7 +133,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
             account.select();
             AccountHandover.offer(testClass.id.toString(), account.polyqueue());
         } catch (RuntimeException e) {
-            AwsSystemProperties.selectNone(testClass.id);
+            SdkSystemProperties.selectNone(testClass.id);
             AccountHandover.offerFailure(testClass.id.toString(), e);
             throw e; // JUnit logs it; the application may fail before the extension can report it
         } finally {
@@ -165,13 +168,13 @@ public final class PolyqueueTestListener implements TestExecutionListener {
                 cleanUp(testClass);
             }
         } finally {
-            AwsSystemProperties.testFinished(id);
+            SdkSystemProperties.testFinished(id);
         }
     }
 
     private void cleanUp(TestClass testClass) {
         AccountHandover.withdraw(testClass.id.toString());
-        AwsSystemProperties.release(testClass.id);
+        SdkSystemProperties.release(testClass.id);
         Optional.ofNullable(accounts.remove(testClass.id)).ifPresent(ManagedAccount::close);
         if (testClass.annotation().isEmpty()) { // no extension has reset the account of its Quarkus application
             Optional.ofNullable(accounts.get(testClass.type().getClassLoader()))
@@ -188,7 +191,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
             accounts.clear();
             quarkusApplications = Map.of();
             redirected = Map.of();
-            AwsSystemProperties.release(this);
+            SdkSystemProperties.release(this);
         }
     }
 }

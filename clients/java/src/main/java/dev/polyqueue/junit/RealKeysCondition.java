@@ -9,20 +9,39 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Fails a test class whose application would call AWS with the user's keys because system properties do not reach it.
- * It is an execution condition, because those run before any extension can start the application.
+ * Fails a test class whose application would call a cloud with the user's keys because system properties do not reach
+ * it. It is an execution condition, because those run before any extension can start the application.
  */
 final class RealKeysCondition implements ExecutionCondition {
 
     private static final Set<String> SEPARATE_PROCESS = Set.of(
             "io.quarkus.test.junit.QuarkusIntegrationTest", "io.quarkus.test.junit.main.QuarkusMainIntegrationTest");
 
-    private static final List<String> VERSION_1_CLIENTS =
-            List.of("com/amazonaws/services/sqs/AmazonSQS.class", "com/amazonaws/services/sns/AmazonSNS.class");
-    private static final List<String> VERSION_1_VARIABLES = List.of("AWS_ACCESS_KEY_ID", "AWS_ACCESS_KEY");
+    /**
+     * An SDK that reads its access key from the environment, which Java cannot change.
+     *
+     * @param realKey matches the keys that its cloud issues, long-term and temporary
+     */
+    private record Sdk(String name, String cloud, List<String> classes, List<String> variables, String realKey) {
 
-    /** The access keys that AWS issues, long-term and temporary. */
-    private static final String REAL_KEY = "(AKIA|ASIA).*";
+        boolean isAvailableTo(Class<?> testClass) {
+            return classes.stream().anyMatch(each -> testClass.getClassLoader().getResource(each) != null);
+        }
+    }
+
+    private static final List<Sdk> SDKS = List.of(
+            new Sdk(
+                    "Version 1 of the AWS SDK",
+                    "AWS",
+                    List.of("com/amazonaws/services/sqs/AmazonSQS.class", "com/amazonaws/services/sns/AmazonSNS.class"),
+                    List.of("AWS_ACCESS_KEY_ID", "AWS_ACCESS_KEY"),
+                    "(AKIA|ASIA).*"),
+            new Sdk(
+                    "The MNS SDK",
+                    "Alibaba Cloud",
+                    List.of("com/aliyun/mns/client/MNSClient.class"),
+                    List.of("ALIBABA_CLOUD_ACCESS_KEY_ID"),
+                    "(LTAI|STS\\.).*"));
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -33,18 +52,15 @@ final class RealKeysCondition implements ExecutionCondition {
             throw new ExtensionConfigurationException("@PolyqueueTest cannot redirect an application that Quarkus"
                     + " starts as a separate process, so it would call AWS. Use @QuarkusTest");
         }
-        for (String variable : VERSION_1_VARIABLES) {
-            if (System.getenv().getOrDefault(variable, "").matches(REAL_KEY) && hasVersion1(testClass)) {
-                throw new ExtensionConfigurationException("Version 1 of the AWS SDK is on the class path. It would call"
-                        + " AWS with the key in " + variable + ", which @PolyqueueTest cannot hide. Run the tests"
-                        + " without that variable");
+        for (Sdk sdk : SDKS) {
+            for (String variable : sdk.variables) {
+                if (System.getenv().getOrDefault(variable, "").matches(sdk.realKey) && sdk.isAvailableTo(testClass)) {
+                    throw new ExtensionConfigurationException(sdk.name + " is on the class path. It would call "
+                            + sdk.cloud + " with the key in " + variable + ", which @PolyqueueTest cannot hide."
+                            + " Run the tests without that variable");
+                }
             }
         }
         return ConditionEvaluationResult.enabled("The application gets dummy keys");
-    }
-
-    private static boolean hasVersion1(Class<?> testClass) {
-        return VERSION_1_CLIENTS.stream()
-                .anyMatch(name -> testClass.getClassLoader().getResource(name) != null);
     }
 }

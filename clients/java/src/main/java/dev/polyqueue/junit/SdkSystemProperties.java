@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Points SQS, SNS and STS clients with default configuration at an account. So it does with Lambda, unless the user has
- * an endpoint for it. Other services keep their endpoints and get only the dummy keys.
+ * an endpoint for it. Other services keep their endpoints and get only the dummy keys, as do Alibaba's
+ * clients with default credentials.
  *
  * <p>Several accounts can exist at once, because an application keeps its account while other tests run. The properties
  * describe the most recently selected account that still exists. While only unrelated tests are running, the user's own
  * values are restored.
  */
-final class AwsSystemProperties {
+final class SdkSystemProperties {
 
     private static final List<String> ENDPOINTS =
             List.of("aws.endpointUrlSqs", "aws.endpointUrlSns", "aws.endpointUrlSts");
@@ -42,7 +43,7 @@ final class AwsSystemProperties {
     private static final Set<Object> redirectedTests = new HashSet<>();
     private static final Set<Object> unrelatedTests = new HashSet<>();
 
-    private AwsSystemProperties() {}
+    private SdkSystemProperties() {}
 
     /** @param frameworkProperties additional properties to set along with the SDK's */
     static void select(Polyqueue account, Map<String, String> frameworkProperties) {
@@ -67,6 +68,10 @@ final class AwsSystemProperties {
         values.put("aws.secretAccessKey", secret);
         values.put("aws.secretKey", secret); // for version 1 of the SDK
         values.put("aws.sessionToken", null);
+        values.put("alibabacloud.accessKeyId", accessKey);
+        values.put("alibabacloud.accessKeySecret", secret);
+        values.put("alibabacloud.accessKeyIdSecret", secret); // the only name that the MNS SDK's providers know
+        values.put("alibabacloud.sessionToken", null);
         return values;
     }
 

@@ -1,0 +1,175 @@
+package dev.polyqueue.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.polyqueue.clients.TestRuns.Run;
+import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No JUnit test reaches OCI Queue or MNS. One listener plays both the clouds and a proxy. */
+@Slow
+class CloudsIT {
+
+    private static final Path RESOLVER = Path.of("clients/java/src/resolver").toAbsolutePath();
+
+    private final List<String> requestedHosts = new CopyOnWriteArrayList<>();
+    private final Map<String, String> variables = new HashMap<>();
+    private HttpServer listener;
+    private TestRuns runs;
+
+    @TempDir
+    Path home;
+
+    /** @param verdict {@code refuse} or {@code allow} */
+    static List<String> hosts(String verdict) throws IOException {
+        try (InputStream file = CloudsIT.class.getResourceAsStream("/clients/hosts.txt")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(verdict))
+                    .map(line -> line.split(" ")[1])
+                    .toList();
+        }
+    }
+
+    @BeforeEach
+    void setUp() throws IOException {
+        runs = new TestRuns(home);
+        listener = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        listener.createContext("/", exchange -> {
+            requestedHosts.add(exchange.getRequestHeaders().getFirst("Host"));
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        listener.start();
+        variables.put("POLYQUEUE_URL", "http://127.0.0.1:" + TestServer.shared().port());
+    }
+
+    @AfterEach
+    void tearDown() throws Exception {
+        runs.endAll();
+        listener.stop(0);
+    }
+
+    @Test
+    void requestsAreRefusedAndSpringsClientsUseTheAccount() throws Exception {
+        Polyqueue developer =
+                Polyqueue.createAccount(URI.create(TestServer.shared().url()));
+        Files.writeString(
+                Files.createDirectory(home.resolve(".oci")).resolve("config"),
+                Files.readString(developer.ociConfigFile()).replaceFirst("region=.*", "region=eu-frankfurt-1"));
+        int port = listener.getAddress().getPort();
+        List<String> options = List.of(
+                hostsFile(),
+                "-Dsun.net.inetaddr.ttl=-1",
+                "-Dhttp.proxyHost=127.0.0.1",
+                "-Dhttp.proxyPort=" + port,
+                "-Dhttps.proxyHost=127.0.0.1",
+                "-Dhttps.proxyPort=" + port,
+                "-Dalibabacloud.accessKeyId=LTAIDEVELOPER",
+                "-Dalibabacloud.accessKeyIdSecret=secret",
+                "-Dalibabacloud.sessionToken=token");
+
+        Run run = start(TestRuns.JAVA, options, "Refused", "DefaultCredentials", "InSpring")
+                .finish();
+
+        developer.deleteAccount();
+        assertThat(run.output()).contains("passed: 9");
+        assertThat(requestedHosts).isEqualTo(hosts("allow"));
+    }
+
+    /** The server's build does not compile the resolver, because Java 17 needs stubs for it. */
+    @Test
+    void fromJava18TheMnsSdkCannotLookUpItsHost() throws Exception {
+        Optional<Path> jdk = newerJdk();
+        assumeTrue(jdk.isPresent(), "needs Java 18 or later");
+        String source = RESOLVER.resolve("java/dev/polyqueue/junit/QueueHostResolver.java")
+                .toString();
+        Path classes = home.resolve("classes");
+        runs.start(
+                        List.of(
+                                jdk.get().resolve("bin/javac").toString(),
+                                "-proc:none",
+                                "-d",
+                                classes.toString(),
+                                source),
+                        Map.of())
+                .finish();
+        variables.put(
+                "CLASSPATH",
+                String.join(
+                        File.pathSeparator,
+                        classes.toString(),
+                        RESOLVER.resolve("resources").toString(),
+                        System.getProperty("java.class.path")));
+
+        Run run = start(jdk.get().resolve("bin/java").toString(), List.of(), "RefusedFromJava18")
+                .finish();
+
+        assertThat(run.output()).contains("passed: 1");
+        assertThat(requestedHosts).isEmpty();
+    }
+
+    @Test
+    void aRealKeyInAlibabasVariableFailsTheClass() throws Exception {
+        variables.put("ALIBABA_CLOUD_ACCESS_KEY_ID", "LTAIDEVELOPER");
+
+        Run run = start(TestRuns.JAVA, List.of(hostsFile()), "RefusedFromJava18");
+
+        assertThat(run.exitStatus()).isOne();
+        assertThat(run.output()).contains("the key in ALIBABA_CLOUD_ACCESS_KEY_ID", "without that variable");
+        assertThat(requestedHosts).isEmpty();
+    }
+
+    /** Leads the clouds' names to the listener. Java loads no resolver if it has such a file. */
+    private String hostsFile() throws IOException {
+        return "-Djdk.net.hosts.file="
+                + Files.writeString(
+                        home.resolve("hosts"), "127.0.0.1 localhost " + String.join(" ", CloudSample.HOSTS));
+    }
+
+    private static Optional<Path> newerJdk() throws IOException {
+        if (Runtime.version().feature() >= 18) {
+            return Optional.of(Path.of(System.getProperty("java.home")));
+        }
+        Path installed = Path.of("/usr/lib/jvm");
+        try (Stream<Path> jdks = Files.isDirectory(installed) ? Files.list(installed) : Stream.empty()) {
+            // Java 18 has added this tool
+            return jdks.filter(jdk -> Files.exists(jdk.resolve("bin/jwebserver")))
+                    .findFirst();
+        }
+    }
+
+    private Run start(String java, List<String> options, String... samples) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.home=" + home,
+                "-Dlistener.port=" + listener.getAddress().getPort()));
+        command.addAll(options);
+        command.add(CloudSample.class.getName());
+        command.addAll(List.of(samples));
+        return runs.start(command, variables);
+    }
+}
