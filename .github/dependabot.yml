@@ -15,7 +15,7 @@ updates:
       # stands for the clients of years before
       - dependency-name: 'com.sun.xml.bind:jaxb-impl'
   - package-ecosystem: npm
-    directories: [/clients/node, /examples/node-sqs-consumer, /examples/lambda-powertools]
+    directories: [/clients/node, /examples/node-sqs-consumer, /examples/lambda-powertools, /examples/node-oci-consumer-groups, /examples/node-mns]
     schedule:
       interval: monthly
     groups:

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        example: [spring-boot, spring-boot-sns, quarkus, micronaut, oci-consumer-groups, mns, node-sqs-consumer, lambda-powertools, python-worker]
+        example: [spring-boot, spring-boot-sns, quarkus, micronaut, oci-consumer-groups, mns, node-sqs-consumer, node-oci-consumer-groups, node-mns, lambda-powertools, python-worker]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5

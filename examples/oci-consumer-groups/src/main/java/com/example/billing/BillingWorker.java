@@ -1,20 +1,14 @@
 package com.example.billing;
 
 import com.google.gson.Gson;
-import com.oracle.bmc.auth.ConfigFileAuthenticationDetailsProvider;
-import com.oracle.bmc.queue.QueueAdminClient;
 import com.oracle.bmc.queue.QueueClient;
 import com.oracle.bmc.queue.model.GetMessage;
 import com.oracle.bmc.queue.model.PutMessagesDetails;
 import com.oracle.bmc.queue.model.PutMessagesDetailsEntry;
 import com.oracle.bmc.queue.requests.DeleteMessageRequest;
 import com.oracle.bmc.queue.requests.GetMessagesRequest;
-import com.oracle.bmc.queue.requests.ListConsumerGroupsRequest;
 import com.oracle.bmc.queue.requests.PutMessagesRequest;
-import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.net.URI;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,15 +29,11 @@ public class BillingWorker {
     /** A real application would keep these in its database. */
     private final Set<String> billed = new HashSet<>();
 
-    public BillingWorker(Path configFile, URI endpoint, String ordersId, String invoicesId) throws IOException {
+    public BillingWorker(QueueClient client, String ordersId, String consumerGroupId, String invoicesId) {
+        this.client = client;
         this.ordersId = ordersId;
+        this.consumerGroupId = consumerGroupId;
         this.invoicesId = invoicesId;
-        var credentials = new ConfigFileAuthenticationDetailsProvider(configFile.toString(), "DEFAULT");
-        client = QueueClient.builder().endpoint(endpoint.toString()).build(credentials);
-        try (var admin = QueueAdminClient.builder().endpoint(endpoint.toString()).build(credentials)) {
-            var billing = ListConsumerGroupsRequest.builder().queueId(ordersId).displayName("billing").build();
-            consumerGroupId = admin.listConsumerGroups(billing).getConsumerGroupCollection().getItems().get(0).getId();
-        }
     }
 
     public void start() {
@@ -53,7 +43,6 @@ public class BillingWorker {
     public void stop() throws InterruptedException {
         running = false;
         thread.join();
-        client.close();
     }
 
     private void poll() {

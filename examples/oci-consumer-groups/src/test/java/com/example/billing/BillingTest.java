@@ -28,24 +28,23 @@ import org.junit.jupiter.api.Test;
 class BillingTest {
 
     static String ordersId;
-    static QueueClient shop;
+    static QueueClient client;
     static BillingWorker worker;
 
     @BeforeAll
     static void start(Polyqueue polyqueue) throws IOException {
+        var credentials = new ConfigFileAuthenticationDetailsProvider(polyqueue.ociConfigFile().toString(), "DEFAULT");
+        client = QueueClient.builder().endpoint(polyqueue.endpoint().toString()).build(credentials);
         ordersId = polyqueue.queueId("orders");
-        shop = QueueClient.builder()
-                .endpoint(polyqueue.endpoint().toString())
-                .build(new ConfigFileAuthenticationDetailsProvider(polyqueue.ociConfigFile().toString(), "DEFAULT"));
         worker = new BillingWorker(
-                polyqueue.ociConfigFile(), polyqueue.endpoint(), ordersId, polyqueue.queueId("invoices"));
+                client, ordersId, polyqueue.consumerGroupId("orders", "billing"), polyqueue.queueId("invoices"));
         worker.start();
     }
 
     @AfterAll
     static void stop() throws InterruptedException {
         worker.stop();
-        shop.close();
+        client.close();
     }
 
     @Test
@@ -97,7 +96,7 @@ class BillingTest {
                 .content(new Gson().toJson(order))
                 .metadata(MessageMetadata.builder().customProperties(Map.of("amount", "" + order.amount())).build())
                 .build();
-        shop.putMessages(PutMessagesRequest.builder()
+        client.putMessages(PutMessagesRequest.builder()
                 .queueId(ordersId)
                 .putMessagesDetails(PutMessagesDetails.builder().messages(List.of(message)).build())
                 .build());

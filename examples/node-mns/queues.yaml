@@ -1,0 +1,6 @@
+mns:
+  queues:
+    - name: orders
+      DlqPolicy: {DeadLetterTargetQueue: orders-dead, MaxReceiveCount: 3}
+    - name: orders-dead
+    - name: invoices

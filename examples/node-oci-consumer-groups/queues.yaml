@@ -1,0 +1,10 @@
+oci:
+  compartmentId: shop
+  queues:
+    - displayName: orders
+      capabilities:
+        - {type: CONSUMER_GROUPS}
+      consumerGroups:
+        - {displayName: billing, deadLetterQueueDeliveryCount: 3}
+        - {displayName: review, filter: ':amount >= 1000'}
+    - displayName: invoices
