@@ -50,6 +50,9 @@ class AccountsController {
      */
     private static final String ANY = "polyqueue";
 
+    /** The server ignores a client's region, but the SDKs warn of one that they do not know. */
+    private static final String OCI_REGION = "us-ashburn-1";
+
     private static final Pattern NUMBER = Pattern.compile("[0-9]{12}");
 
     private final AccountLifecycle lifecycle;
@@ -186,7 +189,7 @@ class AccountsController {
                         "user",
                         "ocid1.user.oc1.." + ANY,
                         "region",
-                        apis.of(Provider.OCI).defaultRegion(),
+                        OCI_REGION,
                         "fingerprint",
                         key.fingerprint()),
                 key.pem());
