@@ -103,8 +103,7 @@ final class CloudSample {
 
     private static void assertRefused(String host, ThrowingCallable call) {
         assertThatThrownBy(call)
-                .hasStackTraceContaining("refused a request to " + host + ". Give the application's")
-                .hasStackTraceContaining("polyqueue.endpoint()");
+                .hasMessageContainingAll("refused a request to " + host + ". Give the application's", "polyqueue.endpoint()");
     }
 
     @PolyqueueTest(systemProperties = false)

@@ -54,13 +54,6 @@ final class QueueHosts {
         return MNS.matcher(host).find() ? Optional.of(refused + "MNS clients polyqueue.endpoint()") : Optional.empty();
     }
 
-    /** @throws IllegalStateException if the host is refused. SDKs would retry an {@link IOException} */
-    static void check(URI uri) {
-        refusal(uri.getHost()).ifPresent(message -> {
-            throw new IllegalStateException(message);
-        });
-    }
-
     private static final class RefusingSelector extends ProxySelector {
 
         private final @Nullable ProxySelector original;
@@ -71,7 +64,9 @@ final class QueueHosts {
 
         @Override
         public List<Proxy> select(URI uri) {
-            check(uri);
+            refusal(uri.getHost()).ifPresent(message -> {
+                throw new IllegalStateException(message);
+            });
             return original == null ? List.of(Proxy.NO_PROXY) : original.select(uri);
         }
 
