@@ -4,6 +4,7 @@ import static dev.polyqueue.junit.Events.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.launcher.EngineFilter.includeEngines;
 import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
 
 import com.aliyun.mns.client.MNSClient;
@@ -39,6 +40,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,8 +78,9 @@ final class CloudSample {
     public static void main(String[] args) {
         SummaryGeneratingListener results = new SummaryGeneratingListener();
         var classes = Stream.of(args).map(name -> selectClass(CloudSample.class.getName() + "$" + name));
+        var jupiter = request().filters(includeEngines("junit-jupiter"));
         SampleFilter.launcherForSamples()
-                .execute(request().selectors(classes.toList()).build(), results);
+                .execute(jupiter.selectors(classes.toList()).build(), results);
         results.getSummary().printFailuresTo(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
         System.out.println("passed: " + results.getSummary().getTestsSucceededCount());
         System.exit(results.getSummary().getTotalFailureCount() == 0 ? 0 : 1);
@@ -101,9 +104,14 @@ final class CloudSample {
                 .build();
     }
 
+    private static URL url(String host) throws IOException {
+        return URI.create("http://" + host + "/").toURL();
+    }
+
     private static void assertRefused(String host, ThrowingCallable call) {
         assertThatThrownBy(call)
-                .hasMessageContainingAll("refused a request to " + host + ". Give the application's", "polyqueue.endpoint()");
+                .hasMessageContainingAll(
+                        "refused a request to " + host + ". Give the application's", "polyqueue.endpoint()");
     }
 
     @PolyqueueTest(systemProperties = false)
@@ -178,10 +186,10 @@ final class CloudSample {
         @Test
         void onlyTheQueueHosts() throws IOException {
             for (String host : CloudsIT.hosts("refuse")) {
-                assertRefused(host, () -> URI.create("http://" + host).toURL().openStream());
+                assertRefused(host, () -> url(host).openStream());
             }
             for (String host : CloudsIT.hosts("allow")) {
-                URI.create("http://" + host).toURL().openStream().close();
+                url(host).openStream().close();
             }
         }
     }
