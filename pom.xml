@@ -34,6 +34,7 @@
     <aws.lambda.serialization.version>1.4.1</aws.lambda.serialization.version>
     <oci.sdk.version>3.77.2</oci.sdk.version>
     <oci.sdk.bundle.version>3.86.1</oci.sdk.bundle.version>
+    <javax.ws.rs.version>2.1.1</javax.ws.rs.version>
     <mns.sdk.version>2.0.0</mns.sdk.version>
     <mns.sdk.jaxb.version>2.3.9</mns.sdk.jaxb.version>
     <mns.sdk.older.version>1.4.0</mns.sdk.older.version>
@@ -493,6 +494,13 @@
           <groupId>com.oracle.oci.sdk</groupId>
           <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
           <version>${oci.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- for the Java client's OciRequestGuard -->
+        <dependency>
+          <groupId>javax.ws.rs</groupId>
+          <artifactId>javax.ws.rs-api</artifactId>
+          <version>${javax.ws.rs.version}</version>
           <scope>test</scope>
         </dependency>
         <!-- check the OpenAPI documents, and the server's answers against them -->

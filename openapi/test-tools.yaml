@@ -1149,7 +1149,7 @@ paths:
       tags:
       - Events
       summary: Lists the warnings about an account
-      description: "They concern what has happened since the last reset, such as a delivery that AWS would refuse, or a message that no consumer group or subscription got. Each is listed once. After ten, a last line says that there are more."
+      description: "They concern what has happened since the last reset, such as a delivery that AWS would refuse. Each is listed once. Messages that no consumer group or subscription got come first, with one example for each of up to ten queues and topics. After ten other warnings, a last line says that there are more."
       operationId: listWarnings
       parameters:
       - name: account

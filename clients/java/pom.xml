@@ -42,6 +42,8 @@
     <aws.lambda.core.version>1.4.0</aws.lambda.core.version>
     <aws.lambda.events.version>3.16.1</aws.lambda.events.version>
     <oci.sdk.version>3.77.2</oci.sdk.version>
+    <oci.sdk.bundle.version>3.86.1</oci.sdk.bundle.version>
+    <javax.ws.rs.version>2.1.1</javax.ws.rs.version>
     <mns.sdk.version>2.0.0</mns.sdk.version>
   </properties>
 
@@ -113,6 +115,19 @@
       <groupId>com.oracle.oci.sdk</groupId>
       <artifactId>oci-java-sdk-queue</artifactId>
       <version>${oci.sdk.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- These two have the types with which version 2 of OCI's SDK calls OciRequestGuard -->
+    <dependency>
+      <groupId>javax.ws.rs</groupId>
+      <artifactId>javax.ws.rs-api</artifactId>
+      <version>${javax.ws.rs.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.oracle.oci.sdk</groupId>
+      <artifactId>oci-java-sdk-shaded-full</artifactId>
+      <version>${oci.sdk.bundle.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -76,7 +76,7 @@ export interface Polyqueue {
   queueUrl(name: string): string;
   /** Returns the OCID of an existing OCI queue. */
   queueId(name: string): string;
-  /** Returns the OCID of an OCI queue's consumer group. Both are given by their display names. */
+  /** Returns the OCID of an OCI queue's consumer group, which is given by its display name or as `primary`. */
   consumerGroupId(queue: string, name: string): string;
 
   /**

@@ -83,7 +83,9 @@ class Polyqueue {
   }
 
   consumerGroupId(queue, name) {
-    const { consumerGroups = [] } = this.#queue(queue, 'id', 'OCI');
+    const { id, consumerGroups = [] } = this.#queue(queue, 'id', 'OCI');
+    // The primary group has its queue's OCID
+    if (name === 'primary' && !consumerGroups.some((group) => group.name === name)) return id;
     return named(name, consumerGroups, `Queue ${queue}`, 'consumer group', 'id').id;
   }
 

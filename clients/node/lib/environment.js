@@ -1,8 +1,7 @@
 'use strict';
 
-const path = require('node:path');
 const { URL } = require('node:url');
-const { refuseQueueHosts } = require('./hosts');
+const { PRELOAD_FILE, refuseQueueHosts } = require('./hosts');
 const { mainProcess, shared } = require('./main-context');
 const { sdkVariables } = require('./variables');
 
@@ -14,7 +13,7 @@ const OVERRIDING = new RegExp(
 );
 /** Keys that the clouds refuse, and a closed port. */
 const NO_ACCOUNT = { endpoint: 'http://127.0.0.1:1', accessKeyId: 'polyqueue-dummy', secretAccessKey: 'polyqueue-dummy' };
-const PRELOAD = `--require ${JSON.stringify(path.join(__dirname, 'preload.js'))}`;
+const PRELOAD = `--require ${JSON.stringify(PRELOAD_FILE)}`;
 
 /**
  * Keeps SDKs away from the clouds while there is no account, in this process and its children. This lasts as long as the

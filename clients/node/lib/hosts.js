@@ -7,7 +7,11 @@ const http = require('node:http');
 const https = require('node:https');
 const { syncBuiltinESMExports } = require('node:module');
 const { URL } = require('node:url');
-const { mainGlobal, shared } = require('./main-context');
+const threads = require('node:worker_threads');
+const { mainGlobal, mainProcess, shared } = require('./main-context');
+
+/** Guards the process or thread that loads it. */
+const PRELOAD_FILE = require.resolve('./preload');
 
 const SERVICES = [
   {
@@ -26,12 +30,13 @@ const SERVICES = [
   },
 ];
 
-/** Refuses requests from this thread until the returned function is called. */
+/** Refuses requests from this thread, and from the threads that it starts, until the returned function is called. */
 function refuseQueueHosts() {
   if (shared.refusals === undefined) {
     shared.refusals = 0;
     shared.guardedFetches = new WeakSet();
     for (const module of [http, https]) for (const name of ['request', 'get']) guardRequests(module, name);
+    guardWorkers();
     syncBuiltinESMExports();
   }
   guardFetch(mainGlobal);
@@ -51,6 +56,27 @@ function guardRequests(module, name) {
     }
     return original.apply(this, args);
   };
+}
+
+/** A worker thread has its own modules, and by default ignores changes to NODE_OPTIONS. */
+function guardWorkers() {
+  threads.Worker = new Proxy(threads.Worker, {
+    construct(Worker, [file, options], subclass) {
+      if (shared.refusals === 0) return Reflect.construct(Worker, [file, options], subclass);
+      const start = (flags) =>
+        Reflect.construct(Worker, [file, { ...options, execArgv: ['--require', PRELOAD_FILE, ...flags] }], subclass);
+      if (options?.execArgv) return start(options.execArgv);
+      try {
+        return start(mainProcess.execArgv);
+      } catch (error) {
+        if (error.code !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
+        // Flags such as --expose-gc apply to the whole process, and only this error tells them from the others
+        const processWide = error.message.split(/[:,] /);
+        const flagOf = (word, index, words) => (word.startsWith('-') ? word : words[index - 1]);
+        return start(mainProcess.execArgv.filter((...word) => !processWide.includes(flagOf(...word))));
+      }
+    },
+  });
 }
 
 function guardFetch(scope) {
@@ -74,4 +100,4 @@ function check(host) {
   throw Object.assign(error, { shouldBeRetried: false }); // or Oracle's SDK would retry until the test times out
 }
 
-module.exports = { refuseQueueHosts };
+module.exports = { PRELOAD_FILE, refuseQueueHosts };

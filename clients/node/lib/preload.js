@@ -1,4 +1,4 @@
 'use strict';
-// Child processes, such as a runner's workers, load this through NODE_OPTIONS.
+// Child processes, such as a runner's workers, load this through NODE_OPTIONS, and worker threads through execArgv.
 
 require('./hosts').refuseQueueHosts();

@@ -139,6 +139,7 @@ test("Oracle's SDK reads a consumer group with the account's configuration file,
   await oci.getMessages({ queueId, consumerGroupId: account.consumerGroupId('billing', 'audit') });
 
   await account.expect('billing', 'received', { consumerGroup: 'audit', body: 'lunch' });
+  assert.equal(account.consumerGroupId('billing', 'primary'), queueId);
   assert.throws(() => account.consumerGroupId('billing', 'adit'), /Queue billing has no consumer group adit.*audit/);
   account.close();
   assert.ok(!existsSync(path.dirname(ociConfigFile)));

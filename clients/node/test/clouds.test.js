@@ -65,10 +65,14 @@ describe("Oracle's and Alibaba's SDKs are refused before any lookup or connectio
   const inChild = `
     require('polyqueue-test').usePolyqueue();
     require('node:child_process').execFileSync(process.execPath, ['application.cjs'], { stdio: 'inherit' });`;
+  const inThread = `
+    require('polyqueue-test').usePolyqueue();
+    new (require('node:worker_threads').Worker)('./application.cjs');`;
   for (const [name, args, files] of [
     ['under Jest, even if they were loaded first', [JEST], { 'a.test.js': loadedFirst }],
     ["in Vitest's workers with the global setup", [VITEST, 'run', '--globals'], withoutThePackage],
     ['in a child process', ['a.js'], { 'a.js': inChild }],
+    ['in a worker thread', ['a.js'], { 'a.js': inThread }],
   ]) {
     test(name, async (t) => {
       const { output, network } = await run(t, args, files);
@@ -80,6 +84,27 @@ describe("Oracle's and Alibaba's SDKs are refused before any lookup or connectio
       assert.match(output, /refused a request to 1234567890.mns.cn-hangzhou-internal-vpc.aliyuncs.com/);
     });
   }
+});
+
+test('worker threads keep their flags, and cannot reach AWS whatever their options', async (t) => {
+  const main = `
+    import 'polyqueue-test';
+    import { SHARE_ENV, Worker } from 'node:worker_threads';
+    class Subclass extends Worker {}
+    for (const options of [undefined, { env: {} }, { env: SHARE_ENV }, { execArgv: ['--no-deprecation'] }]) {
+      new Subclass('./thread.cjs', options);
+    }`;
+  const thread = `
+    const assert = require('node:assert');
+    assert.ok(process.noDeprecation);
+    assert.throws(() => require('node:https').get('https://sqs.us-east-1.amazonaws.com'), /refused a request/);
+    console.log('refused');`;
+
+  const flags = ['--expose-gc', '--max-old-space-size=512', '--title', 'test', '--no-deprecation'];
+  const { output, network } = await run(t, [...flags, 'a.mjs'], { 'a.mjs': main, 'thread.cjs': thread });
+
+  assert.deepEqual(network, []);
+  assert.equal(output, 'refused\n'.repeat(4));
 });
 
 test("only the queue services' hosts are refused, in every region and also through a proxy", async (t) => {

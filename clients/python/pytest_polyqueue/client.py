@@ -158,8 +158,11 @@ class Polyqueue:
         return str(self._queue(name, "id", "OCI")["id"])
 
     def consumer_group_id(self, queue: str, name: str) -> str:
-        """Returns the OCID of an OCI queue's consumer group. Both are given by their display names."""
-        groups = self._queue(queue, "id", "OCI").get("consumerGroups", [])
+        """Returns the OCID of an OCI queue's consumer group, which is given by its display name or as ``primary``."""
+        found = self._queue(queue, "id", "OCI")
+        groups = found.get("consumerGroups", [])
+        if name == "primary" and all(group["name"] != name for group in groups):
+            return str(found["id"])  # the primary group has its queue's OCID
         return str(_named(name, groups, f"Queue {queue}", "consumer group", "id")["id"])
 
     def _queue(self, name: str, address: str, api: str) -> Json:

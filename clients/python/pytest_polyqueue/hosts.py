@@ -3,9 +3,12 @@
 Child processes run this file by itself, so it imports nothing from this package.
 """
 
+import _socket
 import contextlib
+import functools
+import http.client
 import re
-import sys
+import socket
 
 SERVICES = (
     (
@@ -35,23 +38,45 @@ def refusing_queue_hosts():
         _refusals.pop()
 
 
-def _audit(event, arguments):
-    if event == "socket.getaddrinfo":
-        _check(arguments[0])
-    elif event == "http.client.send":  # requests and urllib3 are built on http.client
-        connection, data = arguments
-        proxied = isinstance(data, bytes) and PROXY_REQUEST.match(data)
-        _check(proxied[1] if proxied else connection.host)
+def _guard(owner, name, host_of):
+    """Wraps a function. An audit hook would slow down all other code, and see connect() only after its lookup."""
+    original = getattr(owner, name)
+
+    @functools.wraps(original)
+    def guarded(*arguments, **options):
+        if _refusals:
+            _check(host_of(*arguments, **options))
+        return original(*arguments, **options)
+
+    setattr(owner, name, guarded)
+
+
+def _host_of_lookup(host, *_, **__):
+    return host
+
+
+def _host_of_address(_, address):
+    return address[0] if isinstance(address, tuple) and address else None
+
+
+def _host_of_request(connection, data):
+    proxied = isinstance(data, bytes) and PROXY_REQUEST.match(data)
+    return proxied[1] if proxied else connection.host
 
 
 def _check(host):
     name = host.decode(errors="replace") if isinstance(host, bytes) else str(host)
     for hosts, fix in SERVICES:
-        if _refusals and hosts.search(name):  # not an OSError, which SDKs would retry
+        if hosts.search(name):  # not an OSError, which SDKs would retry
             raise RuntimeError(f"pytest-polyqueue has refused a request to {name}. {fix}")
 
 
-sys.addaudithook(_audit)  # unlike a patch, it also sees the SDKs' own copies of libraries
+_guard(_socket, "getaddrinfo", _host_of_lookup)  # socket.getaddrinfo calls it, even if that was imported earlier
+_guard(socket, "gethostbyname", _host_of_lookup)
+_guard(socket, "gethostbyname_ex", _host_of_lookup)
+_guard(socket.socket, "connect", _host_of_address)
+_guard(socket.socket, "connect_ex", _host_of_address)
+_guard(http.client.HTTPConnection, "send", _host_of_request)  # all copies of requests and urllib3 are built on it
 
 if __name__ == "__main__":
     _refusals.append(True)

@@ -136,6 +136,7 @@ def test_the_oci_configuration_file_selects_the_account_and_ends_with_it(queues_
 
         account.expect("billing", "received", consumer_group="audit", body="lunch")
         assert load_pem_private_key(Path(profile["key_file"]).read_bytes(), None).key_size == 2048
+        assert account.consumer_group_id("billing", "primary") == account.queue_id("billing")
         with pytest.raises(ValueError, match="Queue billing has no consumer group adit.*audit"):
             account.consumer_group_id("billing", "adit")
     assert not file.parent.exists()

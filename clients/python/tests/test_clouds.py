@@ -5,6 +5,8 @@ for the MNS SDK, and requests and asyncio for Alibaba's generated ones.
 """
 
 import socketserver
+import subprocess
+import sys
 import threading
 from pathlib import Path
 
@@ -14,9 +16,9 @@ HOSTS = (Path(__file__).parents[3] / "src/test/resources/clients/hosts.txt").rea
 REFUSED = [line.split()[1] for line in HOSTS if line.startswith("refuse")]
 ALLOWED = [line.split()[1] for line in HOSTS if line.startswith("allow")]
 
-# Python calls audit hooks in order, so this one sees only the lookups that the plugin has let through
+# The audit hook sees only the lookups that the plugin has let through
 APPLICATION = f"""
-import asyncio, http.client, os, sys, pytest, requests
+import asyncio, http.client, os, socket, sys, pytest, requests
 
 def note_lookup(event, arguments):
     if event == "socket.getaddrinfo" and arguments[0] not in ("127.0.0.1", "localhost"):
@@ -46,6 +48,15 @@ def poll(hosts, error, match=None):
 
 def poll_the_clouds():
     poll({REFUSED}, RuntimeError, "has refused a request to .* Give the application's .* polyqueue.endpoint")
+    with socket.socket() as raw:
+        for call, argument in (
+            (raw.connect, ({REFUSED[0]!r}, 443)),
+            (raw.connect_ex, ({REFUSED[0]!r}, 443)),
+            (socket.gethostbyname, {REFUSED[0]!r}),
+            (socket.gethostbyname_ex, {REFUSED[0]!r}),
+        ):
+            with pytest.raises(RuntimeError, match="has refused a request"):
+                call(argument)
 """
 
 
@@ -103,6 +114,17 @@ def test_other_services_and_tests_without_polyqueue_are_left_alone(project, prox
     hosts = ALLOWED + REFUSED[:1]
     assert lookups(project) == [host for host in hosts for _ in range(3)]
     assert proxy == [target for host in hosts for target in (f"{host}:443", f"http://{host}/queues")]
+
+
+def test_the_guard_adds_no_audit_hook_which_would_slow_down_every_test():
+    code = """if True:
+        import runpy, sys
+        events = set()
+        sys.addaudithook(lambda event, _: events.add(event))
+        runpy.run_path(sys.argv[1])
+        assert "sys.addaudithook" not in events"""
+
+    subprocess.run([sys.executable, "-c", code, Path(__file__).parents[1] / "pytest_polyqueue/hosts.py"], check=True)
 
 
 def test_alibabas_variables_hold_only_the_accounts_keys(project, monkeypatch):

@@ -72,11 +72,6 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         return null;
     }
 
-    /** The names of the queue's consumer groups, keyed by the IDs that clients use; empty if it has none. */
-    public Map<String, String> consumerGroupNames(Queue queue) {
-        return Map.of();
-    }
-
     /** The queue's attributes as clients see them, keyed by their names in the API. */
     public abstract Map<String, String> attributes(Queue queue);
 
@@ -121,13 +116,18 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
         /** The group name that its owner chose. */
         String groupName(Queue queue, ConsumerGroup consumerGroup);
 
-        /** The queue's groups for people to read: the primary one, and then by name. The queue has them by random IDs. */
+        /**
+         * The queue's groups for people to read: the primary one, and then by name. The queue has them by random IDs.
+         */
         default List<ConsumerGroup> sortedGroups(Queue queue) {
             return queue.consumerGroups().stream()
                     .sorted(Comparator.comparing((ConsumerGroup group) -> !group.primary())
                             .thenComparing(group -> groupName(queue, group), String.CASE_INSENSITIVE_ORDER))
                     .toList();
         }
+
+        /** False for a group that is being deleted, and for the only group of a queue without consumer groups. */
+        boolean isListed(Queue queue, ConsumerGroup consumerGroup);
 
         /** The ID by which clients address the group. */
         String groupId(Queue queue, ConsumerGroup consumerGroup);

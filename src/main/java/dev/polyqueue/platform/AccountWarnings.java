@@ -30,8 +30,7 @@ public class AccountWarnings implements ServerState {
 
     /** Adds a warning unless the account already has it. The text may quote a caller's input. */
     public void add(String account, String text) {
-        String line =
-                UNPRINTABLE.matcher(StringUtils.abbreviate(text, MAX_LENGTH)).replaceAll("?");
+        String line = line(text);
         synchronized (this) {
             Set<String> earlier = byAccount.remove(account);
             Set<String> warnings = earlier == null ? new LinkedHashSet<>() : earlier;
@@ -43,6 +42,11 @@ public class AccountWarnings implements ServerState {
                 byAccount.remove(byAccount.keySet().iterator().next());
             }
         }
+    }
+
+    /** Shortens a warning, and makes it safe to print on one line. */
+    public static String line(String text) {
+        return UNPRINTABLE.matcher(StringUtils.abbreviate(text, MAX_LENGTH)).replaceAll("?");
     }
 
     /** Returns the warnings about these accounts, oldest first for each. */

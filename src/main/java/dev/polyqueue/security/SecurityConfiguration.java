@@ -141,23 +141,23 @@ class SecurityConfiguration {
 
     /**
      * Exempts API calls from the strict firewall. Their paths and headers may contain characters that it refuses, and
-     * no API rule depends on the path. The queue in a wait for idleness may be a URL or an OCI display name, so that one
+     * no API rule depends on the path. The queue in a test tool's path may be a URL or an OCI display name, so that one
      * path segment may have encoded slashes, semicolons and percent signs.
      */
     @Bean
     HttpFirewall firewall() {
-        Pattern idlePath = Pattern.compile("/_polyqueue/queues/[^/;]+/idle");
-        StrictHttpFirewall forIdle = new StrictHttpFirewall();
-        forIdle.setAllowUrlEncodedSlash(true);
-        forIdle.setAllowUrlEncodedDoubleSlash(true);
-        forIdle.setAllowUrlEncodedPercent(true);
-        forIdle.setAllowSemicolon(true);
+        Pattern queuePath = Pattern.compile("/_polyqueue/queues/[^/;]+/(idle|triggers)");
+        StrictHttpFirewall forQueueNames = new StrictHttpFirewall();
+        forQueueNames.setAllowUrlEncodedSlash(true);
+        forQueueNames.setAllowUrlEncodedDoubleSlash(true);
+        forQueueNames.setAllowUrlEncodedPercent(true);
+        forQueueNames.setAllowSemicolon(true);
         StrictHttpFirewall strict = new StrictHttpFirewall() {
             @Override
             public FirewalledRequest getFirewalledRequest(HttpServletRequest request) {
                 if (ApiCall.find(request) == null) {
-                    return idlePath.matcher(request.getRequestURI()).matches()
-                            ? forIdle.getFirewalledRequest(request)
+                    return queuePath.matcher(request.getRequestURI()).matches()
+                            ? forQueueNames.getFirewalledRequest(request)
                             : super.getFirewalledRequest(request);
                 }
                 return new FirewalledRequest(request) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,7 +104,7 @@ class CloudsIT {
     @Test
     void fromJava18TheMnsSdkCannotLookUpItsHost() throws Exception {
         Optional<Path> jdk = newerJdk();
-        assumeTrue(jdk.isPresent(), "needs Java 18 or later");
+        assumeTrue(jdk.isPresent(), "needs Java 18 or later, in /usr/lib/jvm or on the PATH");
         String source = RESOLVER.resolve("java/dev/polyqueue/junit/QueueHostResolver.java")
                 .toString();
         Path classes = home.resolve("classes");
@@ -155,9 +156,17 @@ class CloudsIT {
         }
         Path installed = Path.of("/usr/lib/jvm");
         try (Stream<Path> jdks = Files.isDirectory(installed) ? Files.list(installed) : Stream.empty()) {
-            // Java 18 has added this tool
-            return jdks.filter(jdk -> Files.exists(jdk.resolve("bin/jwebserver")))
+            Stream<Path> onPath = Pattern.compile(File.pathSeparator)
+                    .splitAsStream(System.getenv().getOrDefault("PATH", ""))
+                    .map(Path::of);
+            // Java 18 added this tool
+            Optional<Path> tool = Stream.concat(jdks.map(jdk -> jdk.resolve("bin")), onPath)
+                    .map(bin -> bin.resolve("jwebserver"))
+                    .filter(Files::exists)
                     .findFirst();
+            return tool.isEmpty()
+                    ? tool
+                    : Optional.of(tool.get().toRealPath().resolve("../..").normalize());
         }
     }
 

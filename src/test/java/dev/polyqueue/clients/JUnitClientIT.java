@@ -344,6 +344,7 @@ class JUnitClientIT {
 
         assertThat(other.consumerGroupId("bills", "audit")).startsWith("ocid1.queueconsumergroup.");
         assertThat(other.consumerGroupId("bills", "Primary Consumer Group")).isEqualTo(other.queueId("bills"));
+        assertThat(other.consumerGroupId("bills", "primary")).isEqualTo(other.queueId("bills"));
         assertThatThrownBy(() -> other.consumerGroupId("bills", "adit"))
                 .hasMessage(
                         "Queue bills has no consumer group adit. Its consumer groups are [Primary Consumer Group, audit]");

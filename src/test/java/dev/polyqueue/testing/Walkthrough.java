@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Follows a documentation page as a reader would: runs its snippets in {@code sh}, {@code bash}, {@code python} and {@code js} in order
- * and in one directory, each with the variables that earlier ones have set. All must succeed. Snippets that are marked as
- * not to be run, or that need a program that is not installed, are skipped.
+ * Follows a documentation page as a reader would: runs its snippets in {@code sh}, {@code bash}, {@code python} and
+ * {@code js} in order and in one directory, each with the variables that earlier ones have set. All must succeed.
+ * Snippets that are marked as not to be run, or that need a program that is not installed, are skipped.
  *
  * <pre>{@code
  * new Walkthrough("docs/some-page.md", TestServer.shared().url()).run();

@@ -36,10 +36,11 @@ public final class KnownNames {
         return having;
     }
 
-    /** @throws InvalidRequestException if no request for the action addresses a consumer group */
+    /** @throws InvalidRequestException if the action's requests cannot be selected by consumer group */
     public static void checkAddressesGroup(String action, List<ActionCatalog> apis) {
         if (apis.stream().noneMatch(api -> api.consumerGroupActions().contains(action))) {
-            throw new InvalidRequestException(action + " does not address a consumer group. Name only the queue");
+            throw new InvalidRequestException(
+                    action + " requests cannot be selected by consumer group. Name only the queue");
         }
     }
 }

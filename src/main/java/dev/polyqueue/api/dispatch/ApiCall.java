@@ -108,9 +108,16 @@ public abstract class ApiCall {
         return request.isLongerThan(MAX_PARSED_BYTES) ? notes.queueName() : queueName();
     }
 
-    /** The name of the consumer group that this call addresses, or null. Known after {@link #queueName} or the action. */
+    /**
+     * The name of the consumer group that this call addresses, or null. Known after {@link #queueName} or the action.
+     */
     public @Nullable String consumerGroupName() {
         return null;
+    }
+
+    /** Whether {@link #consumerGroupName} is only the implicit group of a queue without consumer groups. */
+    public boolean isOnPlainQueue() {
+        return false;
     }
 
     /** The name of the topic of this call, or null. */

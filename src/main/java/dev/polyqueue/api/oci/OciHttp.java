@@ -17,7 +17,7 @@ public final class OciHttp {
     public static final String ETAG = "etag";
     public static final String RETRY_AFTER = "retry-after";
 
-    /** The operations whose path or query names a consumer group, or implies the primary one. */
+    /** The operations whose requests can be selected by consumer group: their path or query names or implies one. */
     public static final Set<String> CONSUMER_GROUP_ACTIONS = Set.of(
             "GetMessages",
             "UpdateMessage",

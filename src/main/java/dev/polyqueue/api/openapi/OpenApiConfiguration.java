@@ -45,7 +45,9 @@ public class OpenApiConfiguration {
         return new RequiredComponents();
     }
 
-    /** Makes Swagger UI show each tag's operations in the order in which their examples work. Unlisted ones come last. */
+    /**
+     * Makes Swagger UI show each tag's operations in the order in which their examples work. Unlisted ones come last.
+     */
     @Bean
     @ConditionalOnBooleanProperty(name = "springdoc.swagger-ui.enabled", matchIfMissing = true)
     SwaggerIndexPageTransformer swaggerInitializer(

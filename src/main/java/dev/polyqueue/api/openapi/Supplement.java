@@ -34,8 +34,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * {@code openapi-supplements/<id>.yaml}, which is merged into the document as a JSON Merge Patch (RFC 7396).
  *
  * <p>The resource has two keys in place of {@code paths}. {@code operations} holds a patch per operation ID, ordered so
- * that the examples can be tried in turn. Swagger UI keeps that order within each tag. {@code everyOperation} is a patch that is applied to each operation first.
- * Both kinds of patch may also contain:
+ * that the examples can be tried in turn. Swagger UI keeps that order within each tag. {@code everyOperation} is a
+ * patch that is applied to each operation first. Both kinds of patch may also contain:
  *
  * <ul>
  *   <li>{@code examples}: examples of the request body;

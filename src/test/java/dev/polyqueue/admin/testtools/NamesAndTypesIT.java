@@ -62,6 +62,14 @@ class NamesAndTypesIT {
     }
 
     @Test
+    void aTriggersQueueMayBeNamedByItsUrl() {
+        String path = "queues/" + encode(test.url("orders")) + "/triggers";
+        String closed = "{\"endpoint\": \"http://127.0.0.1:1/invocations\"}";
+
+        failure(tools.post(path, closed), 409, "HandlerNotReached");
+    }
+
+    @Test
     void anOciDisplayNameMayHaveCharactersThatPathsReserve() {
         test.put(test.ocid("in/out; 100%"), "job");
 

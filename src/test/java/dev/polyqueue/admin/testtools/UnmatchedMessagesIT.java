@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools;
 import static dev.polyqueue.admin.testtools.Replies.failure;
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.model.RawTopicMessage;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
@@ -156,6 +157,30 @@ class UnmatchedMessagesIT {
 
         assertThat(tools.post("reset", "").status()).isLessThan(300);
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aLaterNearMissReplacesTheQueuesWarning() {
+        putExpense("sales");
+        assertThat(warnings()).singleElement().asString().contains("sales");
+
+        putExpense("Exec-expenses");
+        assertThat(warnings()).singleElement().asString().contains(WRONG_CASE);
+    }
+
+    @Test
+    void aDroppedMessageComesBeforeAnyNumberOfOtherWarnings() {
+        Sns sns = Sns.on(TestServer.shared(), tools.number);
+        for (int i = 0; i < 11; i++) {
+            String topic = sns.topic("orders-" + i, Map.of());
+            sns.subscribe(topic, "sqs", sns.queue(), Map.of());
+            sns.publish(topic, "AWS would need a queue policy");
+        }
+        await().until(() -> warnings().contains("Further warnings are left out"));
+
+        putExpense("Exec-expenses");
+
+        assertThat(warnings()).first().asString().contains(WRONG_CASE);
     }
 
     @Test

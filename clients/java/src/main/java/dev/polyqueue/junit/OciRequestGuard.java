@@ -2,13 +2,16 @@ package dev.polyqueue.junit;
 
 import com.oracle.bmc.http.Priorities;
 import com.oracle.bmc.http.client.HttpClientBuilder;
-import com.oracle.bmc.http.client.HttpRequest;
 import com.oracle.bmc.internal.SpiClientConfigurator;
 import com.oracle.bmc.model.BmcException;
 import java.net.HttpURLConnection;
+import java.net.URI;
+import javax.ws.rs.client.Client;
+import javax.ws.rs.client.ClientBuilder;
+import javax.ws.rs.client.ClientRequestFilter;
 
 /**
- * Stops the OCI SDK's requests to the real OCI Queue before they are signed, whatever proxy a client has.
+ * Stops the OCI SDK's requests to the real OCI Queue, whatever proxy a client has.
  *
  * <p>The SDK finds this class in {@code META-INF/services}. It is not meant to be used directly.
  */
@@ -19,12 +22,31 @@ public final class OciRequestGuard implements SpiClientConfigurator {
 
     @Override
     public void customizeClient(HttpClientBuilder builder) {
-        builder.registerRequestInterceptor(Priorities.AUTHENTICATION - 1, OciRequestGuard::check);
+        builder.registerRequestInterceptor(Priorities.AUTHENTICATION - 1, request -> check(request.uri()));
+    }
+
+    /** Called by version 2 of the SDK, whose interface has the same name but other methods. */
+    public void customizeBuilder(ClientBuilder builder) {}
+
+    /** Called by version 2 of the SDK. */
+    public void customizeClient(Client client) {
+        ClientRequestFilter filter = request -> check(request.getUri());
+        client.register(filter);
+    }
+
+    /** Called by version 2 of the shaded SDK. */
+    public void customizeBuilder(shaded.com.oracle.oci.javasdk.javax.ws.rs.client.ClientBuilder builder) {}
+
+    /** Called by version 2 of the shaded SDK. */
+    public void customizeClient(shaded.com.oracle.oci.javasdk.javax.ws.rs.client.Client client) {
+        shaded.com.oracle.oci.javasdk.javax.ws.rs.client.ClientRequestFilter filter =
+                request -> check(request.getUri());
+        client.register(filter);
     }
 
     /** The SDK would report any other exception as "Unknown error", and retry it. */
-    private static void check(HttpRequest request) {
-        QueueHosts.refusal(request.uri().getHost()).ifPresent(message -> {
+    private static void check(URI uri) {
+        QueueHosts.refusal(uri.getHost()).ifPresent(message -> {
             throw new BmcException(HttpURLConnection.HTTP_FORBIDDEN, "RefusedByPolyqueue", message, null);
         });
     }

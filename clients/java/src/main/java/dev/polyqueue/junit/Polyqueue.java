@@ -151,14 +151,18 @@ public final class Polyqueue {
     }
 
     /**
-     * The OCID of a consumer group of an OCI queue.
+     * The OCID of an OCI queue's consumer group.
      *
+     * @param name the group's display name, or {@code primary}
      * @throws IllegalArgumentException unless exactly one queue and one of its groups have these display names
      */
     public String consumerGroupId(String queue, String name) {
         JsonObject found = queue("OCI", queue, "id");
         List<JsonObject> groups =
                 found.has("consumerGroups") ? list(found, "consumerGroups", group -> group) : List.of();
+        if (name.equals("primary") && !values(groups, "name").contains(name)) {
+            return found.getString("id"); // the primary group has its queue's OCID
+        }
         return named(name, groups, "Queue " + queue, "consumer group", "id").getString("id");
     }
 
@@ -280,8 +284,8 @@ public final class Polyqueue {
     }
 
     /**
-     * Waits until the queue has no visible, delayed or in-flight messages. Once one of an OCI queue's consumer groups has
-     * been polled, it ignores those that never have been.
+     * Waits until the queue has no visible, delayed or in-flight messages. Once one of an OCI queue's consumer groups
+     * has been polled, it ignores those that never have been.
      */
     public void awaitIdle(String queue) {
         awaitIdle(queue, Map.of("wait", TestSettings.timeout()));

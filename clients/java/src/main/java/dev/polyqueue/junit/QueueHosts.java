@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses requests to the real hosts of OCI Queue and MNS, whose SDKs take no endpoint from system properties. No single
- * extension point sees all of them:
+ * Refuses requests to the real hosts of OCI Queue and MNS, whose SDKs take no endpoint from system properties. No
+ * single extension point sees all of them:
  *
  * <ul>
  *   <li>Oracle's SDK loads {@link OciRequestGuard}.
@@ -35,7 +35,9 @@ final class QueueHosts {
 
     private QueueHosts() {}
 
-    /** Lasts until the JVM exits, because an application may go on polling while other tests run, and after the last. */
+    /**
+     * Lasts until the JVM exits, because an application may go on polling while other tests run, and after the last.
+     */
     static void refuse() {
         if (System.setProperty(REFUSING, "true") == null) {
             ProxySelector.setDefault(new RefusingSelector(ProxySelector.getDefault()));

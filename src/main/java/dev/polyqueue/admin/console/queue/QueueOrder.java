@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 public enum QueueOrder {
     @JsonProperty("name")
     NAME,
-    /** By dead letters, then dropped messages, then blocked message groups, then the age of the oldest message, then the backlog. */
+    /**
+     * By dead letters, then dropped messages, then blocked message groups, then the age of the oldest message, then the
+     * backlog.
+     */
     @JsonProperty("worst")
     WORST,
     @JsonProperty("visible")

@@ -38,9 +38,9 @@ class QueuesController {
      * @param search a part of the name, ignoring case
      * @param api the API of the queues. By default, all
      * @param account an account, or {@code default} for the default accounts. By default, all
-     * @param sort {@code name}; {@code worst} for dead letters, then dropped messages, then blocked message groups, then the age of the oldest
-     *     message, then the backlog; {@code oldest}; or the highest count of {@code visible}, {@code inFlight} or
-     *     {@code delayed} first
+     * @param sort {@code name}; {@code worst} for dead letters, then dropped messages, then blocked message groups,
+     *     then the age of the oldest message, then the backlog; {@code oldest}; or the highest count of
+     *     {@code visible}, {@code inFlight} or {@code delayed} first
      * @param empty whether to include queues without messages
      * @param after the value of {@code next} in the previous response
      * @param limit the maximum number of entries in the response

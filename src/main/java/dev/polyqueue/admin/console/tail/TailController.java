@@ -31,8 +31,8 @@ class TailController {
      * <p>{@code show} is {@code all}, {@code events}, {@code requests}, {@code problems}, or {@code departures} for the
      * events with which a message has left a queue or was published. {@code queue} is the name of a queue or a topic.
      * {@code search} is a message ID, or a text in the decoded body, the action or the error. {@code api},
-     * {@code type}, {@code region}, {@code consumerGroup}, {@code messageGroup}, {@code body.<path>} and {@code attribute.<name>}
-     * select too, and {@code field=customer.id,total} returns the values of up to 10 fields.
+     * {@code type}, {@code region}, {@code consumerGroup}, {@code messageGroup}, {@code body.<path>} and
+     * {@code attribute.<name>} select too, and {@code field=customer.id,total} returns the values of up to 10 fields.
      *
      * @param account an account, or {@code default} for the default accounts. By default, all
      * @param after selects higher numbers

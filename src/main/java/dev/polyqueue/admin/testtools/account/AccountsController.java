@@ -6,6 +6,7 @@ import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -254,8 +255,12 @@ class AccountsController {
     }
 
     private @Nullable List<AccountConsumerGroup> consumerGroups(Queue queue) {
-        List<AccountConsumerGroup> groups = apis.of(queue).consumerGroupNames(queue).entrySet().stream()
-                .map(group -> new AccountConsumerGroup(group.getValue(), group.getKey()))
+        if (!(apis.of(queue) instanceof ConsumerGroupActions api)) {
+            return null;
+        }
+        List<AccountConsumerGroup> groups = api.sortedGroups(queue).stream()
+                .filter(group -> api.isListed(queue, group))
+                .map(group -> new AccountConsumerGroup(api.groupName(queue, group), api.groupId(queue, group)))
                 .toList();
         return groups.isEmpty() ? null : groups;
     }

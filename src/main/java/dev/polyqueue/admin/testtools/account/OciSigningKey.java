@@ -7,7 +7,9 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** An RSA key for OCI's SDKs. The server generates it for the test clients, because Python's standard library cannot. */
+/**
+ * An RSA key for OCI's SDKs. The server generates it for the test clients, because Python's standard library cannot.
+ */
 record OciSigningKey(String pem, String fingerprint) {
 
     private static final int BITS = 2048;

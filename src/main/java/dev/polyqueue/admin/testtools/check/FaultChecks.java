@@ -63,10 +63,7 @@ class FaultChecks {
 
     /** @throws InvalidRequestException if the fault names both a queue and a topic */
     static SourceFilter target(FaultRequest fault) {
-        if ((fault.queue() != null || fault.consumerGroup() != null) && fault.topic() != null) {
-            throw new InvalidRequestException("A request is either for a queue or for a topic");
-        }
-        return new SourceFilter(fault.queue(), fault.consumerGroup(), fault.topic(), null, null);
+        return SourceFilter.ofRequests(fault.queue(), fault.consumerGroup(), fault.topic());
     }
 
     static InvalidRequestException unknown(Set<String> accounts, String id) {

@@ -110,8 +110,9 @@ class IdleController {
 
     /**
      * Waits until the consumers of a queue are done. Responds when no message of the queue is visible, delayed or in
-     * flight. Dead letters do not count. Once one of the queue's consumer groups has been polled, groups that never have
-     * been do not count either. If such a group has messages and is not the primary one, the account gets a warning.
+     * flight. Dead letters do not count. Once one of the queue's consumer groups has been polled, groups that never
+     * have been do not count either. If such a group has messages and is not the primary one, the account gets a
+     * warning.
      *
      * @param name name of the queue, as for events
      * @param consumerGroup the only consumer group that counts, whether or not it has been polled

@@ -47,7 +47,10 @@ final class MessageTexts {
         this.mappedQueues = mappedQueues;
     }
 
-    /** Describes the states of the first few messages, each on a new line. Messages in the same state share a line, except that those that only just miss a filter do not hide behind those that it is meant to skip. */
+    /**
+     * Describes the states of the first few messages, each on a new line. Messages in the same state share a line,
+     * except that those that only just miss a filter do not hide behind those that it is meant to skip.
+     */
     String states(List<MessageCopy> copies) {
         Set<MessageEvent> nearMisses =
                 nearFilterMisses(copies.stream().map(MessageCopy::last)).collect(Collectors.toSet());

@@ -79,8 +79,8 @@ final class Reports {
     }
 
     /**
-     * Appends context to a failure message: messages that went nowhere, the functions that are not reached, a hint if the application seems to use another account, the latest
-     * requests, and a console link.
+     * Appends context to a failure message: messages that went nowhere, the functions that are not reached, a hint if
+     * the application seems to use another account, the latest requests, and a console link.
      */
     String complete(String text, Set<String> accounts, String serverUrl) {
         StringJoiner lines = new StringJoiner("\n").add(text);

@@ -57,15 +57,11 @@ final class RequestFilter {
         }
         this.apis = apis;
         this.action = parameters.get("action");
-        String queue = parameters.get("queue");
-        String consumerGroup = parameters.get("consumerGroup");
-        String topic = parameters.get("topic");
+        this.given = SourceFilter.ofRequests(
+                parameters.get("queue"), parameters.get("consumerGroup"), parameters.get("topic"));
         this.outcome = outcome(parameters.get("outcome"));
         this.fault = parameters.get("fault");
         this.error = parameters.get("error");
-        if ((queue != null || consumerGroup != null) && topic != null) {
-            throw new InvalidRequestException("A request is either for a queue or for a topic");
-        }
         if (fault != null && !FAULT.matcher(fault).matches()) {
             throw new InvalidRequestException("fault must be the ID of a fault, true or false, not " + fault);
         }
@@ -77,7 +73,6 @@ final class RequestFilter {
                 ? apis.catalogs()
                 : KnownNames.apisWith(action, "There is no action " + action, ActionCatalog::actions, apis.catalogs());
         this.errorCodes = error == null ? Set.of() : errorCodes(error, candidates);
-        this.given = new SourceFilter(queue, consumerGroup, topic, null, null);
         this.plain = toPlainNames.apply(given);
         if (action != null && plain.consumerGroup() != null) {
             KnownNames.checkAddressesGroup(action, candidates);

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects queues or topics. Every component that is not null must match; see {@link SourceNames}.
  *
- * @param acceptsGroupName whether {@code queue} may also be a consumer group's name, such as {@code billing-dlq}. A queue
- *     with that name takes precedence, so only {@link SourceFinder} can decide this
+ * @param acceptsGroupName whether {@code queue} may also be a consumer group's name, such as {@code billing-dlq}. A
+ *     queue with that name takes precedence, so only {@link SourceFinder} can decide this
  */
 record SourceFilter(
         @Nullable String queue,
@@ -61,6 +61,14 @@ record SourceFilter(
 
     static SourceFilter ofQueue(@Nullable String queue, @Nullable String consumerGroup, @Nullable String region) {
         return new SourceFilter(queue, consumerGroup, null, null, region);
+    }
+
+    /** @throws InvalidRequestException if both a topic and a queue or consumer group are named */
+    static SourceFilter ofRequests(@Nullable String queue, @Nullable String consumerGroup, @Nullable String topic) {
+        if ((queue != null || consumerGroup != null) && topic != null) {
+            throw new InvalidRequestException("A request is either for a queue or for a topic");
+        }
+        return new SourceFilter(queue, consumerGroup, topic, null, null);
     }
 
     boolean isAboutQueues() {

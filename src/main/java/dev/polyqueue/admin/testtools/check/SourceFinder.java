@@ -75,7 +75,9 @@ final class SourceFinder {
         return found;
     }
 
-    /** Lets the filter's queue name stand for a consumer group, unless a queue has that name. Blocks on the database. */
+    /**
+     * Lets the filter's queue name stand for a consumer group, unless a queue has that name. Blocks on the database.
+     */
     SourceFilter resolve(Set<String> accounts, SourceFilter filter) {
         return filter.queue() == null ? filter : resolve(existing(accounts, filter), filter);
     }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the messages that no consumer group or subscription got. It reads the history on demand, so that no sender waits
- * while a filter is explained.
+ * Finds the messages that no consumer group or subscription got. It reads the history on demand, so that no sender
+ * waits while a filter is explained.
  */
 @Component
 @ConditionalOnTestTools

@@ -6,6 +6,7 @@ import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.platform.AccountWarnings;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -32,13 +33,16 @@ class WarningsController {
 
     /**
      * Lists the warnings about an account. They concern what has happened since the last reset, such as a delivery that
-     * AWS would refuse, or a message that no consumer group or subscription got. Each is listed once. After ten, a last line says that there are more.
+     * AWS would refuse. Each is listed once. Messages that no consumer group or subscription got come first, with one
+     * example for each of up to ten queues and topics. After ten other warnings, a last line says that there are more.
      */
     @GetMapping
     WarningList listWarnings(TestAccounts accounts) {
-        unmatched
-                .examples(accounts.names())
-                .forEach(event -> warnings.add(event.source().account(), texts.unmatched(event)));
-        return new WarningList(warnings.of(accounts.names()));
+        // Not stored, because a later message may become its queue's example
+        Stream<String> lost = unmatched.examples(accounts.names()).stream()
+                .map(texts::unmatched)
+                .map(AccountWarnings::line);
+        return new WarningList(
+                Stream.concat(lost, warnings.of(accounts.names()).stream()).toList());
     }
 }

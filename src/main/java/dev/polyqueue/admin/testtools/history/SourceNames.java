@@ -121,8 +121,8 @@ public final class SourceNames {
     }
 
     /**
-     * The names that the console's diagram gives the source's consumer groups, such as {@code billing} and, for its dead
-     * letters, {@code billing-dlq}.
+     * The names that the console's diagram gives the source's consumer groups, such as {@code billing} and, for its
+     * dead letters, {@code billing-dlq}.
      */
     public List<String> groupNames(EventSource source) {
         return consumerGroups(source).stream()

@@ -119,6 +119,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                     Objects.requireNonNullElse(call.action(), UNKNOWN_ACTION),
                     queue,
                     consumerGroup,
+                    call.isOnPlainQueue(),
                     topic,
                     call.request().address(),
                     status,

@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.testtools.journal;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.polyqueue.admin.testtools.FailureTexts;
-import dev.polyqueue.api.oci.queue.Capabilities;
 import dev.polyqueue.engine.queue.Api;
 import java.time.Instant;
 import java.util.Locale;
@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     found, otherwise the OCID
  * @param consumerGroup in OCI, the display name of the consumer group that the request addresses, or its OCID if it was
  *     not found
+ * @param plainQueue whether the queue has no consumer groups, so that texts need not name its implicit primary group
  * @param caller the client's IP address and port
  * @param status the HTTP status; 0 if there was no response
  * @param error the error code of the request, or of its first failed entry
@@ -43,6 +44,7 @@ public record RequestView(
         String action,
         @Nullable String queue,
         @Nullable String consumerGroup,
+        @JsonIgnore boolean plainQueue,
         @Nullable String topic,
         String caller,
         int status,
@@ -85,6 +87,7 @@ public record RequestView(
                 action,
                 queue,
                 consumerGroup,
+                plainQueue,
                 topic,
                 caller,
                 status,
@@ -102,9 +105,7 @@ public record RequestView(
     public String subject() {
         return (action.equals(RequestJournal.UNKNOWN_ACTION) ? "Unknown " + api + " action" : action)
                 + (queue != null ? " on " + queue : topic != null ? " on the topic " + topic : "")
-                + (consumerGroup == null || consumerGroup.equals(Capabilities.DEFAULT_PRIMARY_NAME)
-                        ? ""
-                        : " (consumer group " + consumerGroup + ")");
+                + (consumerGroup == null || plainQueue ? "" : " (consumer group " + consumerGroup + ")");
     }
 
     /** One line for a failure message, such as {@code DeleteMessageBatch on orders: 1 of 3 entries failed with ...}. */

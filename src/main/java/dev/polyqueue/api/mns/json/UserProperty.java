@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user property's value.
  *
- * @param dataType {@code STRING}, {@code NUMBER}, {@code BOOLEAN} or {@code BINARY}. Required. Requests can use any case
+ * @param dataType {@code STRING}, {@code NUMBER}, {@code BOOLEAN} or {@code BINARY}. Required. Requests can use any
+ *     case
  * @param stringValue for all types but {@code BINARY}
  * @param binaryValue for {@code BINARY}, in Base64
  */

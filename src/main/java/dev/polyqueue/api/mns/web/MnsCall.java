@@ -23,8 +23,9 @@ import org.springframework.http.HttpStatusCode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request to the XML API of 2015 or, by its version header, to the JSON API of 2026. It is checked in the order of contract section 1.12: route and version here, then the
- * credentials by {@link MnsAuthenticator}, then the arguments of the controller method from left to right.
+ * A request to the XML API of 2015 or, by its version header, to the JSON API of 2026. It is checked in the order of
+ * contract section 1.12: route and version here, then the credentials by {@link MnsAuthenticator}, then the arguments
+ * of the controller method from left to right.
  */
 final class MnsCall extends AlibabaCall {
 

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.mvc.condition.RequestCondition;
 
-/** Maps MNS requests to controller methods: by method, path and parameters as usual, and by {@link RootElement} or {@link BodyMember}. */
+/**
+ * Maps MNS requests to controller methods: by method, path and parameters as usual, and by {@link RootElement} or
+ * {@link BodyMember}.
+ */
 @Component
 class MnsHandlerMapping extends ApiHandlerMapping {
 

@@ -88,14 +88,6 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
         return new OciQueue(queue).id();
     }
 
-    /** Leaves out the groups that are being deleted. */
-    @Override
-    public Map<String, String> consumerGroupNames(Queue queue) {
-        Map<String, String> names = new LinkedHashMap<>();
-        new OciQueue(queue).consumerGroups(Long.MAX_VALUE).forEach(group -> names.put(group.id(), group.displayName()));
-        return names;
-    }
-
     @Override
     public Map<String, String> attributes(Queue queue) {
         var view = dev.polyqueue.api.oci.queue.Queue.of(new OciQueue(queue), "", queue.modifiedAt());
@@ -120,6 +112,13 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
     @Override
     public String groupName(Queue queue, ConsumerGroup consumerGroup) {
         return new OciConsumerGroup(new OciQueue(queue), consumerGroup).displayName();
+    }
+
+    @Override
+    public boolean isListed(Queue queue, ConsumerGroup consumerGroup) {
+        return new OciQueue(queue)
+                .consumerGroups(Long.MAX_VALUE).stream()
+                        .anyMatch(group -> group.engineConsumerGroup().equals(consumerGroup));
     }
 
     @Override

@@ -47,7 +47,10 @@ public final class FilterLanguage implements AttributeFilter.Language {
         return compiled.get(text);
     }
 
-    /** Says why a valid filter does not select a message, such as {@code the attribute team is missing}; empty if it does. */
+    /**
+     * Says why a valid filter does not select a message, such as {@code the attribute team is missing}; empty if it
+     * does.
+     */
     public Optional<String> explainMismatch(String text, Attributes attributes) {
         return compile(text) instanceof Condition condition && !condition.selects(attributes)
                 ? Optional.of(Mismatch.explain(condition, attributes))

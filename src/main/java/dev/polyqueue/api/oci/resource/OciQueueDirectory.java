@@ -69,7 +69,8 @@ public class OciQueueDirectory {
                 .or(() -> queues.findAgain(queue.engineQueue()) // another server may have just created it
                         .flatMap(found -> new OciQueue(found).findConsumerGroup(consumerGroupId, now(queue))))
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + consumerGroupId));
-        caller.recordConsumerGroup(consumerGroup.displayName());
+        caller.recordConsumerGroup(
+                consumerGroup.displayName(), consumerGroup.queue().supportsConsumerGroups());
         return consumerGroup;
     }
 
@@ -123,7 +124,8 @@ public class OciQueueDirectory {
     private static OciConsumerGroup allowedConsumerGroup(
             Optional<OciConsumerGroup> found, String id, OciCaller caller) {
         OciConsumerGroup consumerGroup = found.orElseThrow(() -> OciErrors.notFound("consumer group " + id));
-        caller.recordConsumerGroup(consumerGroup.displayName());
+        caller.recordConsumerGroup(
+                consumerGroup.displayName(), consumerGroup.queue().supportsConsumerGroups());
         caller.checkMayUseQueue(consumerGroup.queue().displayName());
         return consumerGroup;
     }

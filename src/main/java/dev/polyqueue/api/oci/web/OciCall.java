@@ -48,6 +48,7 @@ final class OciCall extends ApiCall implements OciCaller {
     private final OciQueueDirectory directory;
     private Map<String, String> parameters = Map.of();
     private volatile @Nullable String consumerGroup;
+    private volatile boolean plainQueue;
 
     /** A routing error, which is reported only after the caller is authenticated. */
     private @Nullable OciException routingError;
@@ -147,7 +148,8 @@ final class OciCall extends ApiCall implements OciCaller {
             queue = directory.findQueue(account(), Ocid.withoutDeadLetters(queueId));
             group = queue.flatMap(found -> directory.findConsumerGroupOf(found, consumerGroupId()));
         }
-        group.ifPresent(found -> recordConsumerGroup(found.displayName()));
+        group.ifPresent(
+                found -> recordConsumerGroup(found.displayName(), found.queue().supportsConsumerGroups()));
         return queue.map(OciQueue::displayName).orElse(null);
     }
 
@@ -156,8 +158,14 @@ final class OciCall extends ApiCall implements OciCaller {
     }
 
     @Override
-    public void recordConsumerGroup(String displayName) {
+    public void recordConsumerGroup(String displayName, boolean queueSupportsGroups) {
         consumerGroup = displayName;
+        plainQueue = !queueSupportsGroups;
+    }
+
+    @Override
+    public boolean isOnPlainQueue() {
+        return plainQueue;
     }
 
     /** The consumer group's display name, or its OCID if it was not found. */

@@ -81,6 +81,7 @@ class RequestLogTest {
                         "ReceiveMessage",
                         queue,
                         null,
+                        false,
                         null,
                         "",
                         200,

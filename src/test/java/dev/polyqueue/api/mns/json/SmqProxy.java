@@ -21,8 +21,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Sends the requests of Alibaba's generated SDKs, which no package registry had. The signer is that of the XML SDK, whose
- * V4 signature is the same. JSON is written with single quotes.
+ * Sends the requests of Alibaba's generated SDKs, which no package registry had. The signer is that of the XML SDK,
+ * whose V4 signature is the same. JSON is written with single quotes.
  */
 record SmqProxy(String url, String keyId, String secret) {
 

@@ -53,6 +53,7 @@ class GroupTestToolsIT {
                     - {displayName: large, filter: ':amount >= 1000'}
                     - {displayName: invoices, filter: ':invoice'}
                     - {displayName: audit, filter: ':audit'}
+                - displayName: plain
                 - displayName: invoices
                   capabilities: [{type: CONSUMER_GROUPS, primaryConsumerGroupDisplayName: audit}]
             """);
@@ -248,6 +249,16 @@ class GroupTestToolsIT {
     }
 
     @Test
+    void aFailureNamesThePrimaryGroupUnlessTheQueueHasNoGroups() {
+        orders.get();
+        new TestQueue(data, polyqueue.queueId("plain")).get();
+
+        assertThatThrownBy(() -> polyqueue.expect(request("GetMessages").consumerGroup("billing"), Duration.ZERO))
+                .hasMessageContainingAll(
+                        "GetMessages on orders (consumer group " + PRIMARY + "): ", "GetMessages on plain: ");
+    }
+
+    @Test
     void aGroupThatNoRequestCanHaveIsRefused() {
         get("billing");
 
@@ -260,10 +271,10 @@ class GroupTestToolsIT {
                 .hasMessageContaining("Did you mean billing?");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> polyqueue.expectNone(request("PutMessages").queue("billing")))
-                .withMessageContaining("PutMessages does not address a consumer group");
+                .withMessageContaining("PutMessages requests cannot be selected by consumer group");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> polyqueue.inject(error("PutMessages").consumerGroup("billing")))
-                .withMessageContaining("PutMessages does not address a consumer group");
+                .isThrownBy(() -> polyqueue.inject(error("PurgeQueue").consumerGroup("billing")))
+                .withMessageContaining("PurgeQueue requests cannot be selected by consumer group");
     }
 
     private static void assertNotIdle(Runnable awaitIdle, String text) {
