@@ -1,5 +1,6 @@
 package dev.polyqueue.platform;
 
+import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -48,6 +49,13 @@ record MessageObservers(List<MessageObserver> observers) implements MessageObser
     public void visibilityChanged(Queue queue, List<VisibilityChange> changes, List<Settled> results) {
         for (MessageObserver observer : observers) {
             observer.visibilityChanged(queue, changes, results);
+        }
+    }
+
+    @Override
+    public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        for (MessageObserver observer : observers) {
+            observer.purged(queue, consumerGroups, channels);
         }
     }
 

@@ -327,7 +327,12 @@ public class MessageService {
 
     /** Deletes the messages of the given channels from the given consumer groups. */
     public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return store.purge(queue, consumerGroups, channels);
+        return store.purge(queue, consumerGroups, channels).thenApply(hadMessages -> {
+            if (hadMessages) {
+                observer.purged(queue, consumerGroups, channels);
+            }
+            return hadMessages;
+        });
     }
 
     /**

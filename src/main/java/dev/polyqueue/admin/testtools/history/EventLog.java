@@ -216,21 +216,29 @@ final class EventLog {
         return droppedUntil;
     }
 
-    /** Copies the events up to the given number into a new log. */
-    EventLog until(long until) {
-        EventLog copy = new EventLog(maxChunk, created);
-        for (Chunk chunk : chunks) {
-            if (chunk.followsReset) {
-                copy.reset(chunk.firstNumber - 1);
+    /**
+     * Discards the events after the given number. A chunk that also has earlier ones is replaced with a shorter copy,
+     * because others may be reading it.
+     *
+     * @param discarded is called with each removed chunk, latest first
+     * @return the size of that copy in bytes; 0 if there is none
+     */
+    long truncate(long until, Consumer<Chunk> discarded) {
+        while (!chunks.isEmpty() && lastNumber() > until) {
+            Chunk last = chunks.removeLast();
+            discarded.accept(last);
+            if (last.firstNumber <= until) {
+                Chunk copy = new Chunk(this, last.firstNumber, last.followsReset, last.data.length);
+                last.read(0, (event, number) -> {
+                    if (number <= until) {
+                        copy.write(number, event);
+                    }
+                });
+                chunks.add(copy);
+                created.accept(copy);
+                return copy.bytes();
             }
-            chunk.read(0, (event, number) -> {
-                if (number <= until) {
-                    copy.add(number, event);
-                }
-            });
         }
-        copy.droppedUntil = droppedUntil;
-        copy.resetAt = resetAt;
-        return copy;
+        return 0;
     }
 }

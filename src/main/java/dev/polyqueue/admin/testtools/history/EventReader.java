@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.history.EventLog.Chunk;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,8 +22,9 @@ final class EventReader {
     private final ArrayDeque<MessageEvent> events = new ArrayDeque<>();
 
     /** Keyed by message ID and, for FIFO queues, also by {@link FifoName}. */
-    private final Map<Object, TracedMessage> messages = new HashMap<>();
+    private Map<Object, TracedMessage> messages = new HashMap<>();
 
+    private PendingMessages pending = new PendingMessages();
     private @Nullable Chunk current;
     private int position;
 
@@ -33,7 +35,8 @@ final class EventReader {
                 current = chunk;
                 position = 0;
                 if (chunk.followsReset()) {
-                    messages.clear();
+                    messages = new HashMap<>(); // clearing takes as long as the map once was large
+                    pending = new PendingMessages();
                 }
             }
             if (chunk == current) {
@@ -43,7 +46,7 @@ final class EventReader {
         while (!chunks.isEmpty()
                 && !events.isEmpty()
                 && events.element().number() < chunks.get(0).firstNumber()) {
-            forgetOldestEvent(events.remove().message());
+            forget(events.remove());
         }
         List<MessageEvent> found = new ArrayList<>();
         for (Iterator<MessageEvent> latestFirst = events.descendingIterator(); latestFirst.hasNext(); ) {
@@ -59,8 +62,11 @@ final class EventReader {
 
     private void add(LoggedEvent logged, long number) {
         if (logged.type() == EventType.PURGED) { // logged once for all messages
-            messages.values().stream()
-                    .distinct()
+            pending
+                    .in(
+                            (InQueue) logged.source(),
+                            TracedMessage.channel(logged.message().attributes()))
+                    .stream()
                     .sorted(Comparator.comparingLong(TracedMessage::id))
                     .forEach(message -> addToPendingCopies(number, logged, message));
             return;
@@ -74,11 +80,9 @@ final class EventReader {
     }
 
     private void addToPendingCopies(long number, LoggedEvent logged, TracedMessage message) {
-        for (MessageCopy copy : message.copies()) {
-            for (EventSource source : logged.source().split()) {
-                if (copy.isPending() && source.identity().equals(copy.source().identity())) {
-                    add(number, logged, source, message);
-                }
+        for (InQueue source : ((InQueue) logged.source()).split()) {
+            if (pending.contains(source, message)) {
+                add(number, logged, source, message);
             }
         }
     }
@@ -95,6 +99,7 @@ final class EventReader {
                 logged.detail().isEmpty() ? null : logged.detail());
         message.add(event);
         events.add(event);
+        pending.update(event);
     }
 
     private TracedMessage message(LoggedEvent event) {
@@ -120,7 +125,9 @@ final class EventReader {
         return message;
     }
 
-    private void forgetOldestEvent(TracedMessage message) {
+    private void forget(MessageEvent oldest) {
+        pending.forget(oldest);
+        TracedMessage message = oldest.message();
         if (message.forgetOldest()) {
             messages.remove(message.id(), message);
             messages.remove(new FifoName(message.messageGroup(), message.sequence()), message);

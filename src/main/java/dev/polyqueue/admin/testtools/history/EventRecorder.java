@@ -9,6 +9,7 @@ import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
@@ -70,7 +71,13 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     sent.duplicate() ? EventType.DEDUPLICATED : sent.dropped() ? EventType.DROPPED : EventType.SENT,
                     now,
                     new InQueue(queue, messages.get(i).recipients()),
-                    logged(sent.id(), sent.sequence(), message.messageGroup(), message.body(), message.attributes()),
+                    logged(
+                            sent.id(),
+                            sent.sequence(),
+                            message.messageGroup(),
+                            message.channel(),
+                            message.body(),
+                            message.attributes()),
                     sent.visibleAt(),
                     0,
                     ""));
@@ -94,6 +101,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                             message.id(),
                             message.sequence(),
                             message.messageGroup(),
+                            message.channel(),
                             message.body(),
                             message.attributes()),
                     delivery.receipt().visibleAt(),
@@ -153,7 +161,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     private static LoggedEvent settled(
             EventType type, long now, Queue queue, Receipt receipt, long visibleAt, String reason) {
         LoggedMessage message = queue.isFifo()
-                ? logged(0, receipt.id(), receipt.messageGroup(), null, Attributes.NONE)
+                ? logged(0, receipt.id(), receipt.messageGroup(), null, null, Attributes.NONE)
                 : new LoggedMessage(receipt.id());
         InQueue source = InQueue.of(queue, receipt.consumerGroupId());
         return new LoggedEvent(type, now, source, message, visibleAt, receipt.receiveCount(), reason);
@@ -208,25 +216,36 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     @Override
     public void deleted(Queue queue) {
-        purged(queue, queue.allConsumerGroups());
+        logPurge(queue, queue.allConsumerGroups(), null);
         queues.remove(queue.id());
     }
 
     @Override
     public void consumerGroupsReplaced(Queue before, Queue after) {
-        purged(
+        logPurge(
                 before,
                 before.allConsumerGroups().stream()
                         .filter(old -> after.consumerGroup(old.id()).isEmpty())
-                        .toList());
+                        .toList(),
+                null);
     }
 
-    /** Logs one event for the whole purge. {@link EventReader} works out which messages it affected. */
-    private void purged(Queue queue, List<ConsumerGroup> consumerGroups) {
+    @Override
+    public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        channels.forEach(channel -> logPurge(queue, consumerGroups, channel));
+    }
+
+    /**
+     * Logs one event for the whole purge. {@link EventReader} works out which messages it affected.
+     *
+     * @param channel null for all messages
+     */
+    private void logPurge(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel) {
         if (!consumerGroups.isEmpty() && queues.containsKey(queue.id())) {
             long now = clocks.now(queue.account());
             InQueue source = new InQueue(queue, consumerGroups);
-            add(queue, List.of(new LoggedEvent(EventType.PURGED, now, source, new LoggedMessage(0))));
+            LoggedMessage any = logged(0, 0, null, channel, null, Attributes.NONE);
+            add(queue, List.of(new LoggedEvent(EventType.PURGED, now, source, any)));
         }
     }
 
@@ -320,9 +339,15 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     }
 
     private static LoggedMessage logged(
-            long id, long sequence, @Nullable String messageGroup, byte @Nullable [] body, Attributes attributes) {
+            long id,
+            long sequence,
+            @Nullable String messageGroup,
+            @Nullable Channel channel,
+            byte @Nullable [] body,
+            Attributes attributes) {
         String name = messageGroup != null ? messageGroup : attributes.system().getOrDefault(MESSAGE_GROUP, "");
-        return new LoggedMessage(id, sequence, 0, name, body, new Attributes(attributes.user(), Map.of()));
+        Map<String, String> system = channel == null ? Map.of() : Map.of(TracedMessage.CHANNEL, channel.name());
+        return new LoggedMessage(id, sequence, 0, name, body, new Attributes(attributes.user(), system));
     }
 
     private void add(Queue queue, List<LoggedEvent> events) {

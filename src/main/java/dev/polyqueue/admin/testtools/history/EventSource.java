@@ -126,11 +126,16 @@ public sealed interface EventSource {
         }
 
         /**
-         * Hashes only the ID, because the source is looked up for every event and the whole definition would be slow.
+         * Hashes only IDs and the version, which each purge raises. The source is looked up for every event, and the
+         * whole definition would be slow.
          */
         @Override
         public int hashCode() {
-            return Long.hashCode(queue.id());
+            int hash = 31 * Long.hashCode(queue.id()) + Long.hashCode(queue.version());
+            for (ConsumerGroup consumerGroup : consumerGroups) {
+                hash = 31 * hash + consumerGroup.id();
+            }
+            return hash;
         }
 
         @Override

@@ -24,7 +24,7 @@ public enum EventType {
     DELETED("deleted"),
     /** Removed because its retention period was over. */
     EXPIRED("expired"),
-    /** Removed with all other messages of its queue. */
+    /** Removed with all other messages of its queue, consumer group or channel. */
     PURGED("purged"),
     /** Accepted by a topic. */
     PUBLISHED("published"),

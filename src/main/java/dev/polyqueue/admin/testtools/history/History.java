@@ -36,7 +36,7 @@ public final class History implements AccountState, ServerState {
     private static final int WRITTEN_BITS = 15;
 
     private final class Account {
-        EventLog log = new EventLog(maxChunk, chunks::add);
+        final EventLog log = new EventLog(maxChunk, chunks::add);
 
         /** Caches the decoded events since the last reset, for as long as the account has listeners. */
         @Nullable
@@ -257,10 +257,12 @@ public final class History implements AccountState, ServerState {
     public synchronized void returnTo(long number, String name) {
         Account account = accounts.get(name);
         if (account != null) {
-            remove(account.log);
-            account.log = account.log.until(number);
+            long copied = account.log.truncate(number, discarded -> {
+                chunks.removeLastOccurrence(discarded);
+                bytes -= discarded.bytes();
+            });
+            bytes += copied;
             account.reader = null;
-            account.log.chunks().forEach(chunk -> bytes += chunk.bytes());
             for (int i = 0; i < writtenIds.length; i++) {
                 if (writtenNumbers[i] > number) { // the message may still exist
                     writtenIds[i] = 0;

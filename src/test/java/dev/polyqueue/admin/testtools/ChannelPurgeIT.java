@@ -1,0 +1,70 @@
+package dev.polyqueue.admin.testtools;
+
+import static dev.polyqueue.admin.testtools.Replies.values;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.oracle.bmc.queue.model.MessageMetadata;
+import com.oracle.bmc.queue.model.PurgeQueueDetails;
+import com.oracle.bmc.queue.model.PutMessagesDetails;
+import com.oracle.bmc.queue.model.PutMessagesDetailsEntry;
+import com.oracle.bmc.queue.requests.DeleteQueueRequest;
+import com.oracle.bmc.queue.requests.PurgeQueueRequest;
+import com.oracle.bmc.queue.requests.PutMessagesRequest;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The events of a purge that names OCI channels. */
+class ChannelPurgeIT {
+
+    private final CreatedAccount test = CreatedAccount.with("""
+            oci:
+              compartmentId: shop
+              queues:
+                - displayName: jobs
+                  capabilities: [{type: CONSUMER_GROUPS, isPrimaryConsumerGroupEnabled: true}]
+                  consumerGroups: [{displayName: audit}]
+            """);
+    private final String jobs = test.ocid("jobs");
+
+    @AfterEach
+    void closeClients() {
+        test.close();
+    }
+
+    @Test
+    void onlyTheChannelsMessagesInThePurgedConsumerGroupAreGone() {
+        putToChannel("eu");
+        putToChannel("us");
+        test.put(jobs, "no channel");
+
+        test.ociAdmin.purgeQueue(PurgeQueueRequest.builder()
+                .queueId(jobs)
+                .purgeQueueDetails(PurgeQueueDetails.builder()
+                        .purgeType(PurgeQueueDetails.PurgeType.Normal)
+                        .channelIds(List.of("us", "asia"))
+                        .build())
+                .build());
+
+        assertThat(purged("")).containsExactly("us");
+        test.ociAdmin.deleteQueue(DeleteQueueRequest.builder().queueId(jobs).build());
+        assertThat(purged("&consumerGroup=primary&atLeast=3&wait=10s")).containsExactly("us", "eu", "no channel");
+        assertThat(purged("&consumerGroup=audit")).containsExactly("eu", "us", "no channel");
+    }
+
+    private List<String> purged(String query) {
+        return values(test.tools.get("events?queue=jobs&type=purged" + query), "body");
+    }
+
+    private void putToChannel(String channel) {
+        PutMessagesDetailsEntry entry = PutMessagesDetailsEntry.builder()
+                .content(channel)
+                .metadata(MessageMetadata.builder().channelId(channel).build())
+                .build();
+        test.oci.putMessages(PutMessagesRequest.builder()
+                .queueId(jobs)
+                .putMessagesDetails(
+                        PutMessagesDetails.builder().messages(List.of(entry)).build())
+                .build());
+    }
+}
