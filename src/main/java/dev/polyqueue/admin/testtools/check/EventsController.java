@@ -116,9 +116,11 @@ class EventsController {
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
-        EventFilter filter = filter(accounts, parameters, ExpectedCount.PARAMETERS);
-        return checks.check(
-                        accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle, allowPending))
+        ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
+        CompletableFuture<EventChecks.Found> check = finder.readFilter(
+                        expected.maxWait(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS))
+                .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected));
+        return Deadlines.after(expected.allWaits(), check)
                 .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
     }
 

@@ -110,11 +110,12 @@ class FaultChecks {
      */
     CompletableFuture<Void> verify(Set<String> accounts) {
         BooleanSupplier isDecided = () -> withoutHits(accounts).stream().allMatch(Fault::isOver);
-        return isDecided.getAsBoolean()
+        CompletableFuture<Void> check = isDecided.getAsBoolean()
                 ? failIfAny(accounts, withoutHits(accounts))
                 : countedWait
                         .settle(accounts, SETTLE, SETTLE, isDecided)
                         .thenCompose(settled -> failIfAny(accounts, withoutHits(accounts)));
+        return Deadlines.after(SETTLE, check);
     }
 
     private List<Fault> withoutHits(Set<String> accounts) {

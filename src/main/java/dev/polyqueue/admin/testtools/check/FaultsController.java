@@ -138,7 +138,8 @@ class FaultsController {
             @RequestParam(defaultValue = "0s") String wait) {
         Duration maxWait = Durations.wait(wait);
         int expected = hits != null ? hits : maxWait.isZero() ? 0 : 1;
-        return checks.awaitHits(accounts.names(), id, expected, maxWait).thenApply(FaultView::of);
+        return Deadlines.after(maxWait, checks.awaitHits(accounts.names(), id, expected, maxWait))
+                .thenApply(FaultView::of);
     }
 
     /**

@@ -151,7 +151,7 @@ class IdleController {
         String server = Reports.serverUrl(request);
         String path = request.getServletPath();
         AtomicReference<Count> latest = new AtomicReference<>();
-        return finder.require(owners, filter, 409)
+        CompletableFuture<ResponseEntity<?>> check = finder.require(owners, filter, 409)
                 .thenCompose(sources -> waits.untilQueried(
                         owners,
                         maxWait,
@@ -170,6 +170,7 @@ class IdleController {
                     return CompletableFuture.<ResponseEntity<?>>completedFuture(
                             new NotIdle(reports.complete(text, owners, server), count.left).toResponse(path));
                 });
+        return Deadlines.after(maxWait, check);
     }
 
     /** @param left the messages in the {@code counted} consumer groups */

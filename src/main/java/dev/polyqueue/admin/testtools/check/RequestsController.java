@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools.check;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.journal.RequestJournal.Selection;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.http.Problem;
@@ -94,10 +95,15 @@ class RequestsController {
             @RequestParam(defaultValue = "0s") String wait,
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
-        RequestFilter filter = new RequestFilter(
-                parameters, ExpectedCount.PARAMETERS, apis, given -> finder.withPlainNames(accounts.names(), given));
-        return checks.check(
-                        accounts.names(), after, filter, ExpectedCount.of(atLeast, exactly, wait, settle, allowPending))
+        ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
+        CompletableFuture<Selection> check = finder.readFilter(expected.maxWait(), () -> filter(accounts, parameters))
+                .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected));
+        return Deadlines.after(expected.allWaits(), check)
                 .thenApply(found -> new Requests(found.requests(), String.valueOf(found.cursor())));
+    }
+
+    private RequestFilter filter(TestAccounts accounts, Map<String, String> parameters) {
+        return new RequestFilter(
+                parameters, ExpectedCount.PARAMETERS, apis, given -> finder.withPlainNames(accounts.names(), given));
     }
 }

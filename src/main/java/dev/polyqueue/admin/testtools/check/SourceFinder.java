@@ -15,6 +15,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,11 @@ final class SourceFinder {
      */
     CompletableFuture<List<EventSource>> find(Set<String> accounts, SourceFilter filter) {
         return CompletableFuture.supplyAsync(() -> findNow(accounts, filter), executor);
+    }
+
+    /** Reads a check's filter off the request's thread, because resolving its names blocks on the database. */
+    <T> CompletableFuture<T> readFilter(Duration wait, Supplier<T> filter) {
+        return Deadlines.after(wait, CompletableFuture.supplyAsync(filter, executor));
     }
 
     private List<EventSource> findNow(Set<String> accounts, SourceFilter filter) {

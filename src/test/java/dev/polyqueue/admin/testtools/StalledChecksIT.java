@@ -1,0 +1,54 @@
+package dev.polyqueue.admin.testtools;
+
+import static dev.polyqueue.admin.testtools.Replies.failure;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks whose database calls do not return. */
+@UsesExclusiveServer
+class StalledChecksIT {
+
+    @Test
+    void aCheckEndsAlthoughItsDatabaseCallsDoNot() {
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        TestAccount account = TestAccount.on(server);
+        account.send(account.createQueue("orders"), "order");
+        String fault = account.inject("{'action':'DeleteMessage','queue':'orders','error':true}");
+        ThreadPoolExecutor databaseThreads = server.bean("accountExecutor", ThreadPoolExecutor.class);
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        try {
+            for (int i = 0; i < databaseThreads.getMaximumPoolSize(); i++) {
+                databaseThreads.execute(answer::join);
+            }
+
+            List<CompletableFuture<Reply>> checks = Stream.of(
+                            "events?queue=orders&type=deleted&",
+                            "events?queue=orders&type=deleted&exactly=0&settle=10m&",
+                            "requests?queue=invoices&",
+                            "requests?queue=invoices&exactly=0&settle=10m&",
+                            "queues/orders/idle?",
+                            "faults/" + fault + "?")
+                    .map(check -> account.begin("GET", check + "wait=100ms", ""))
+                    .toList();
+
+            assertThat(CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new)))
+                    .succeedsWithin(Duration.ofSeconds(30));
+            checks.forEach(check ->
+                    assertThat(failure(check.join(), 503, "Unavailable")).contains("no result"));
+        } finally {
+            answer.complete(null);
+        }
+        assertThat(account.get("events?queue=orders&type=sent&wait=10s").status())
+                .isEqualTo(200);
+    }
+}
