@@ -23,7 +23,10 @@ public final class Buckets {
      */
     public static final int DEFAULT = 0;
 
-    /** SQS messages that have been received. Claims read them first, because they are older than the new ones. */
+    /**
+     * SQS messages that have been received, even if the receive was taken back. Claims read them first, because they
+     * are older than the new ones.
+     */
     public static final int RECEIVED = -1;
 
     /** Replaces {@link #DEFAULT} for SQS messages with a message group, which make the queue a fair queue. */

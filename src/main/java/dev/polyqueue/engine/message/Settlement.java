@@ -7,10 +7,11 @@ import org.jspecify.annotations.Nullable;
  * A deletion or a visibility change.
  *
  * @param timeoutMillis the new visibility timeout, or null to delete
+ * @param takesBackReceive see {@link VisibilityChange#takeBack}
  * @param now the time of the queue's account, in epoch milliseconds
  */
 public record Settlement(
-        Receipt receipt, ReceiptRule rule, @Nullable Long timeoutMillis, long now) {
+        Receipt receipt, ReceiptRule rule, @Nullable Long timeoutMillis, boolean takesBackReceive, long now) {
 
     public boolean deletes() {
         return timeoutMillis == null;

@@ -60,6 +60,26 @@ class TriggerChecksIT extends TriggerFixture {
                 .doesNotContain("batching window");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "orders.fifo"})
+    void aReceiveThatWasTakenBackDoesNotCount(String queue) {
+        endpoint.answering(Answer.of(429, ""));
+        String trigger = attach(queue);
+        send(queue, "a");
+        endpoint.awaitInvocations(1);
+
+        detach(trigger);
+        assertThat(awaitEvents("type=released&atLeast=1", "reason"))
+                .singleElement()
+                .asString()
+                .contains("does not count");
+        endpoint.answering(SUCCESS);
+        attach(queue);
+        awaitEvents("type=deleted&atLeast=1", "type");
+
+        assertThat(events("type=received&exactly=1", "type")).hasSize(1);
+    }
+
     @Test
     void anUnexpectedDeadLetterIsExplainedByTheFailure() {
         endpoint.answering(FAILURE);

@@ -91,11 +91,26 @@ class EventChecks {
         synchronized int count() {
             for (MessageEvent event : cursor.next()) {
                 sourceHasEvents = sourceHasEvents || filter.selectsSource(event.source());
+                if (event.takesBackReceive()) {
+                    unselectReceive(event);
+                }
                 if (filter.selects(event)) {
                     selected.add(filter.narrow(event));
                 }
             }
             return selected.size();
+        }
+
+        private void unselectReceive(MessageEvent release) {
+            for (int i = selected.size() - 1; i >= 0; i--) {
+                MessageEvent earlier = selected.get(i);
+                if (earlier.type() == EventType.RECEIVED
+                        && earlier.message().equals(release.message())
+                        && earlier.source().identity().equals(release.source().identity())) {
+                    selected.remove(i);
+                    return;
+                }
+            }
         }
 
         synchronized boolean hasEnough() {

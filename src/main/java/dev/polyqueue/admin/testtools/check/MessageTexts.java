@@ -201,7 +201,7 @@ final class MessageTexts {
                         ? "is hidden in " + where + remaining
                         : receivedAnd + "never deleted; it is "
                                 + (isHidden(copy) ? "in flight in " + where + remaining : "visible again in " + where);
-            case RELEASED -> receivedAnd + "released instead of deleted; it is visible again in " + where;
+            case RELEASED -> receivedAnd + "released instead of deleted; it is visible again in " + where + reason;
             case INVOKE_FAILED -> "was not processed in " + where;
             case DROPPED -> wentNowhere(last);
             case DEAD_LETTERED ->

@@ -132,7 +132,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
             if (results.get(i).outcome() == Settled.Outcome.DONE) {
                 long timeout = changes.get(i).timeoutMillis();
                 EventType type = timeout == 0 ? EventType.RELEASED : EventType.EXTENDED;
-                events.add(settled(type, now, queue, changes.get(i).receipt(), now + timeout, ""));
+                String reason = changes.get(i).takesBackReceive() ? MessageEvent.RECEIVE_TAKEN_BACK : "";
+                events.add(settled(type, now, queue, changes.get(i).receipt(), now + timeout, reason));
             }
         }
         add(queue, events);

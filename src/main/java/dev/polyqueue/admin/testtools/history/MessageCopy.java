@@ -28,6 +28,9 @@ public record MessageCopy(
 
     /** @param current the source as the event knows it */
     MessageCopy after(EventSource current, MessageEvent event) {
+        if (event.takesBackReceive()) {
+            return new MessageCopy(current, arrival, event, Math.max(0, receives - 1), failure);
+        }
         return event.type() == EventType.INVOKE_FAILED
                 ? new MessageCopy(current, arrival, last, receives, event)
                 : new MessageCopy(

@@ -33,6 +33,14 @@ public record MessageEvent(
         int attempts,
         @Nullable String detail) {
 
+    /** The detail of a {@code released} event that {@link #takesBackReceive}. */
+    static final String RECEIVE_TAKEN_BACK = "it has not reached the function, so the receive does not count";
+
+    /** Whether a trigger has released the message unseen, which cancels its latest {@code received} event. */
+    public boolean takesBackReceive() {
+        return type == EventType.RELEASED && RECEIVE_TAKEN_BACK.equals(detail);
+    }
+
     /**
      * Whether subscriptions were skipped when the message was published. A function without an endpoint is skipped
      * later, in an attempt to push.

@@ -55,8 +55,7 @@ final class OrphanedTriggers implements MappingObserver {
     /** If the removal fails, the mapping's next attempt starts another. */
     @Override
     public void invoked(EventSourceMapping mapping, Outcome.Kind outcome, String reason, int messages) {
-        boolean notReached = outcome == Outcome.Kind.NOT_REACHED || outcome == Outcome.Kind.UNKNOWN_FUNCTION;
-        if (notReached && mapping.attached() && suspects.add(mapping.id())) {
+        if (!outcome.hasReachedFunction() && mapping.attached() && suspects.add(mapping.id())) {
             var unused = CompletableFuture.supplyAsync(() -> dryRun(mapping), afterGrace)
                     .thenCompose(failure -> failure)
                     .thenAcceptAsync(failure -> failure.ifPresent(why -> remove(mapping, why)), executor)

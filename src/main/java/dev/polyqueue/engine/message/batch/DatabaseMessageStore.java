@@ -201,9 +201,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     public CompletableFuture<List<Settled>> changeVisibility(
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener) {
         List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
-        List<Long> timeouts =
-                changes.stream().map(VisibilityChange::timeoutMillis).toList();
-        return submit(new SettleJob(queue, receipts, timeouts, rule, listener));
+        return submit(new SettleJob(queue, receipts, changes, rule, listener));
     }
 
     @Override

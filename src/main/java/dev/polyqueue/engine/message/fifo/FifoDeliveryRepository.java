@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
+import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.bytes;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
@@ -131,15 +132,18 @@ public class FifoDeliveryRepository {
 
     /** Changes the visibility of the messages that {@link #DELETE_IN_FLIGHT} would find. */
     private static final String HIDE_IN_FLIGHT = MessageSql.expand("""
-            UPDATE fifo_delivery AS message SET visible_at = key.hidden_until
+            UPDATE fifo_delivery AS message
+            SET visible_at = key.hidden_until, receive_count = receive_count - key.takes_back::int4,
+                first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[],
-                        :receives::int4[], :visibleAt::int8[], :now::int8[], :hiddenUntil::int8[])
-                 AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now, hidden_until)
+                        :receives::int4[], :visibleAt::int8[], :now::int8[], :hiddenUntil::int8[], :takesBack::bool[])
+                 AS key(queue_id, consumer_group_id, message_group, sequence, receives, visible_at, now, hidden_until,
+                        takes_back)
             WHERE ${fifoMessageIsAt(key)}
               AND message.receive_count = key.receives AND message.visible_at > key.now
               AND key.visible_at IN (${anyTime}, message.visible_at)
             RETURNING message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
-                      message.receive_count, key.visible_at
+                      key.receives AS receive_count, key.visible_at
             """, Map.of("anyTime", ANY_TIME));
 
     private static final String DELETE = MessageSql.expand("""
@@ -341,7 +345,8 @@ public class FifoDeliveryRepository {
             Collection<Settlement> changes, ToLongFunction<Settlement> hiddenUntil, Consumer<Received> hidden) {
         return distribution.split(changes, each -> each.receipt().queueId()).stream()
                 .map(part -> withReceipts(HIDE_IN_FLIGHT, part, hidden)
-                        .param("hiddenUntil", longs(part.rows(), hiddenUntil)))
+                        .param("hiddenUntil", longs(part.rows(), hiddenUntil))
+                        .param("takesBack", booleans(part.rows(), Settlement::takesBackReceive)))
                 .toList();
     }
 

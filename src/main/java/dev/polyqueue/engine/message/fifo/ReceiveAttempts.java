@@ -58,7 +58,7 @@ public class ReceiveAttempts {
             return new Attempt.NotRepeatable();
         }
         List<Settlement> changes = receipts.stream()
-                .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, now))
+                .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, false, now))
                 .toList();
         pipeline.run(
                 deliveries.hidingInFlight(changes, change -> now + timeoutMillis, hidden -> {}),

@@ -16,6 +16,7 @@ import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageSql;
+import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -35,7 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -185,12 +186,17 @@ public class DeliveryRepository {
             SELECT queue_id, consumer_group_id, id FROM deleted
             """);
 
-    /** Changes the visibility of the deliveries that {@link #DELETE} would find, and returns their new positions. */
+    /**
+     * Changes the visibility of the deliveries that {@link #DELETE} would find, and returns their new positions. One
+     * whose receive is taken back stays in its bucket, and so ahead of the messages that were sent after it.
+     */
     private static final String HIDE = MessageSql.expand("""
-            UPDATE delivery SET visible_at = key.hidden_until
+            UPDATE delivery
+            SET visible_at = key.hidden_until, receive_count = receive_count - key.takes_back::int4,
+                first_received_at = CASE WHEN receive_count > key.takes_back::int4 THEN first_received_at END
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[],
-                        :id::int8[], :receives::int4[], :hiddenUntil::int8[])
-                 AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until)
+                        :id::int8[], :receives::int4[], :hiddenUntil::int8[], :takesBack::bool[])
+                 AS key(queue_id, consumer_group_id, bucket, visible_at, id, receives, hidden_until, takes_back)
             WHERE ${deliveryIsAt(key)} AND (key.receives < 0 OR delivery.receive_count = key.receives)
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """);
@@ -466,12 +472,17 @@ public class DeliveryRepository {
     }
 
     /** Sets new times until which the deliveries with the given keys are hidden, and returns those that were found. */
-    Set<DeliveryId> hide(Collection<DeliveryKey> keys, ToLongFunction<DeliveryKey> hiddenUntil) {
+    Set<DeliveryId> hide(Collection<DeliveryKey> keys, Function<DeliveryKey, Settlement> change) {
         List<DeliveryKey> hidden = new ArrayList<>();
         for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
             hidden.addAll(withKeys(HIDE, part)
                     .param("receives", ints(part.rows(), DeliveryKey::receiveCount))
-                    .param("hiddenUntil", longs(part.rows(), hiddenUntil))
+                    .param(
+                            "hiddenUntil",
+                            longs(part.rows(), key -> change.apply(key).hiddenUntil()))
+                    .param(
+                            "takesBack",
+                            booleans(part.rows(), key -> change.apply(key).takesBackReceive()))
                     .query(DeliveryKey::read)
                     .list());
         }

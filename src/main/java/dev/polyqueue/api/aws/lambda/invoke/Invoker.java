@@ -8,7 +8,6 @@ import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.push.PushClient;
 import dev.polyqueue.platform.push.PushExchange;
 import dev.polyqueue.platform.push.PushRequest;
-import dev.polyqueue.platform.push.PushResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -40,7 +39,7 @@ public class Invoker implements ServerState {
     private final Permits places = new Permits();
     private final Set<Invocation> running = ConcurrentHashMap.newKeySet();
 
-    /** The URLs that have ever answered. The one that did so longest ago is first. */
+    /** The URLs at which a function has ever answered. The one with the oldest answer is first. */
     private final Set<String> answered = new LinkedHashSet<>();
 
     Invoker(PushClient client, InvokeSettings settings, MemoryBudget budget, InvocationMetrics metrics) {
@@ -78,10 +77,14 @@ public class Invoker implements ServerState {
         running.add(invocation);
         var unused = invocation.outcome().thenRun(() -> bodyFreed.complete(true));
         var unusedEnd = exchange.ended().thenAccept(response -> {
-            boolean hasAnswered = hasAnswered(endpoint.url().toString(), response);
+            String url = endpoint.url().toString();
+            Outcome outcome = Outcomes.of(endpoint, response, exchange.isSent(), hasAnswered(url));
+            if (response.status() != 0 && outcome.kind().hasReachedFunction()) {
+                rememberAnswer(url);
+            }
             running.remove(invocation);
             place.close();
-            invocation.outcome().complete(Outcomes.of(endpoint, response, exchange.isSent(), hasAnswered));
+            invocation.outcome().complete(outcome);
         });
         CompletableFuture<Outcome> recorded = metrics.record(endpoint.function(), invocation.outcome());
         client.call(exchange, to.host(), settings.connectTimeout(), () -> request(to, "RequestResponse", event.get()));
@@ -114,15 +117,16 @@ public class Invoker implements ServerState {
                 to, Map.of(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE, INVOCATION_TYPE, type), event);
     }
 
-    private synchronized boolean hasAnswered(String url, PushResponse response) {
-        if (response.status() != 0) {
-            answered.remove(url);
-            answered.add(url);
-            if (answered.size() > MAX_REMEMBERED_URLS) {
-                answered.remove(answered.iterator().next());
-            }
-        }
+    private synchronized boolean hasAnswered(String url) {
         return answered.contains(url);
+    }
+
+    private synchronized void rememberAnswer(String url) {
+        answered.remove(url);
+        answered.add(url);
+        if (answered.size() > MAX_REMEMBERED_URLS) {
+            answered.remove(answered.iterator().next());
+        }
     }
 
     /** Frees the places that invocations of these accounts hold beyond their timeouts, now or once those pass. */

@@ -5,8 +5,10 @@ package dev.polyqueue.api.aws.lambda.invoke;
  *
  * @param reason why it failed, in one line of bounded length that may quote the endpoint; empty for a success
  * @param body the answer of a success, of up to 6 MiB, so it should not be kept; otherwise empty
+ * @param mayBeDueToEvent whether an endpoint that counts as not reached has closed the connection, which the event
+ *     could also have caused
  */
-public record Outcome(Kind kind, String reason, byte[] body) {
+public record Outcome(Kind kind, String reason, byte[] body, boolean mayBeDueToEvent) {
 
     /** The rows of the table in section 2.2. */
     public enum Kind {
@@ -16,6 +18,10 @@ public record Outcome(Kind kind, String reason, byte[] body) {
         /** The function has not run. */
         NOT_REACHED,
         /** The endpoint has answered 404. */
-        UNKNOWN_FUNCTION
+        UNKNOWN_FUNCTION;
+
+        public boolean hasReachedFunction() {
+            return this == SUCCESS || this == FUNCTION_ERROR;
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.polyqueue.api.aws.lambda.invoke.Outcome.Kind;
 import dev.polyqueue.platform.push.PushResponse;
 import dev.polyqueue.platform.push.PushResponse.Ending;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.commons.lang3.StringUtils;
@@ -18,13 +19,15 @@ final class Outcomes {
     private static final String FUNCTION_ERROR_HEADER = "X-Amz-Function-Error";
     private static final String EMULATOR_TIMEOUT = "Task timed out after";
     private static final String SAM_SERVER = "Werkzeug";
+    private static final Pattern MARKUP = Pattern.compile("\\uFEFF?\\s*<");
+    private static final Pattern HTML_TAG = Pattern.compile("(?i)<(!doctype\\s+html|html|head|body)[\\s>]");
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]+");
 
     private Outcomes() {}
 
     /**
      * @param sent whether the whole event has been written
-     * @param hasAnswered whether the endpoint has ever answered a request
+     * @param hasAnswered whether a function has ever answered at this URL
      */
     static Outcome of(Endpoint endpoint, PushResponse response, boolean sent, boolean hasAnswered) {
         String url = endpoint.urlWithoutSecrets();
@@ -33,10 +36,14 @@ final class Outcomes {
             return failure(Kind.NOT_REACHED, "cannot reach " + url + ": " + response.failure());
         }
         if (status == 0 && response.ending() == Ending.CLOSED && !hasAnswered) {
-            return failure(Kind.NOT_REACHED, "cannot reach " + url + ": it closed the connection without an answer");
+            String reason = "cannot reach " + url + ": it closed the connection without an answer";
+            return new Outcome(Kind.NOT_REACHED, oneLine(reason), new byte[0], true);
         }
         if (status == HttpStatus.TOO_MANY_REQUESTS.value()) {
             return failure(Kind.NOT_REACHED, url + " is throttling: it returned status 429");
+        }
+        if (status == HttpStatus.SERVICE_UNAVAILABLE.value()) {
+            return failure(Kind.NOT_REACHED, url + " is unavailable: it returned status 503");
         }
         if (status == HttpStatus.NOT_FOUND.value()) {
             return failure(
@@ -47,7 +54,7 @@ final class Outcomes {
         return functionError(endpoint, response)
                 .or(() -> sent ? Optional.empty() : Optional.of("the endpoint answered before it had read the event"))
                 .map(reason -> failure(Kind.FUNCTION_ERROR, reason))
-                .orElseGet(() -> new Outcome(Kind.SUCCESS, "", response.body()));
+                .orElseGet(() -> new Outcome(Kind.SUCCESS, "", response.body(), false));
     }
 
     static Outcome timedOut(Endpoint endpoint) {
@@ -77,6 +84,10 @@ final class Outcomes {
         if (start.startsWith(EMULATOR_TIMEOUT)) {
             return Optional.of(start);
         }
+        if (isHtml(response, start)) {
+            return Optional.of(endpoint.urlWithoutSecrets() + " returned an HTML page instead of a function's result."
+                    + " Check the endpoint's port and path" + quoted);
+        }
         boolean sam = response.headers().getOrDefault(HttpHeaders.SERVER, "").startsWith(SAM_SERVER);
         if (body.length == 0 && sam && !endpoint.allowEmptyAnswer()) {
             return Optional.of("the answer is empty, which is how SAM reports a timeout or a lost container. If the"
@@ -85,10 +96,22 @@ final class Outcomes {
         return Optional.empty();
     }
 
+    /** The content type alone proves nothing, because web frameworks give it to any text. */
+    private static boolean isHtml(PushResponse response, String start) {
+        String type = response.headers().getOrDefault(HttpHeaders.CONTENT_TYPE, "");
+        return MARKUP.matcher(start).lookingAt()
+                && (type.toLowerCase(Locale.ROOT).contains("html")
+                        || HTML_TAG.matcher(start).find());
+    }
+
     private static Outcome failure(Kind kind, String reason) {
-        String line = UNPRINTABLE
+        return new Outcome(kind, oneLine(reason), new byte[0], false);
+    }
+
+    private static String oneLine(String reason) {
+        return UNPRINTABLE
                 .matcher(StringUtils.abbreviate(reason, MAX_REASON_LENGTH))
-                .replaceAll(" ");
-        return new Outcome(kind, line.strip(), new byte[0]);
+                .replaceAll(" ")
+                .strip();
     }
 }

@@ -18,11 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Batch {
 
-    /** @param response names all messages unless the outcome is a success */
-    record Result(Outcome.Kind outcome, BatchResponse response) {
+    /**
+     * @param response names all messages unless the outcome is a success
+     * @param mayBeDueToEvent see {@link Outcome}
+     */
+    record Result(Outcome.Kind outcome, BatchResponse response, boolean mayBeDueToEvent) {
 
         boolean hasReachedFunction() {
-            return outcome == Outcome.Kind.SUCCESS || outcome == Outcome.Kind.FUNCTION_ERROR;
+            return outcome.hasReachedFunction();
         }
     }
 
@@ -32,6 +35,7 @@ final class Batch {
     private @Nullable CompletableFuture<Place> place;
     private @Nullable CompletableFuture<Result> invocation;
     private boolean repeated;
+    private boolean suspect;
 
     /** @param onChange runs when a place is granted, and when an invocation ends */
     Batch(List<HeldMessage> messages, Invoker invoker, Runnable onChange) {
@@ -55,6 +59,11 @@ final class Batch {
     /** Whether it is being invoked, and nothing suggests that the function is down. */
     boolean isAtFunction() {
         return isInvoked() && !repeated;
+    }
+
+    /** Whether its own messages may be why it has not reached the function. Other batches then go first. */
+    boolean isSuspect() {
+        return suspect;
     }
 
     /** Whether it has neither asked for a place nor been invoked. */
@@ -91,7 +100,8 @@ final class Batch {
                 outcome.kind(),
                 outcome.kind() == Outcome.Kind.SUCCESS
                         ? BatchResponse.read(outcome.body(), ids)
-                        : new BatchResponse(ids, outcome.reason(), false));
+                        : new BatchResponse(ids, outcome.reason(), false),
+                outcome.mayBeDueToEvent());
     }
 
     /** The result, if the invocation has ended. The batch can then be invoked again. */
@@ -102,6 +112,8 @@ final class Batch {
         }
         invocation = null;
         repeated = true;
-        return Optional.of(ended.join());
+        Result result = ended.join();
+        suspect |= result.mayBeDueToEvent();
+        return Optional.of(result);
     }
 }

@@ -49,7 +49,7 @@ final class Intake {
         static final String UNDECIDED_REASON = "the filters took more than " + FILTER_TIMEOUT.toSeconds() + " s";
     }
 
-    private record Claimed(Queue queue, URI url, List<Delivery> deliveries, EventMemory.Reservation memory) {}
+    private record Claimed(Queue queue, Trigger trigger, List<Delivery> deliveries, EventMemory.Reservation memory) {}
 
     /** The engine asks before each claim but the first, so a long poll ends empty once it is no longer wanted. */
     private record MappingCaller(String address, BooleanSupplier wantsMessages) implements Caller {
@@ -64,7 +64,7 @@ final class Intake {
     private final SqsReceipts receipts;
     private final EventMemory memory;
     private final Runnable onReceived;
-    private @Nullable CompletableFuture<Claimed> receive;
+    private volatile @Nullable CompletableFuture<Claimed> receive;
 
     Intake(MessageService messages, SqsReceipts receipts, EventMemory memory, Runnable onReceived) {
         this.messages = messages;
@@ -97,7 +97,8 @@ final class Intake {
                 null);
         // The memory is counted at once, before the engine claims for another mapping.
         receive = messages.receive(request)
-                .thenApply(deliveries -> new Claimed(queue, url, deliveries, memory.reserve(url, bytes(deliveries))));
+                .thenApply(
+                        deliveries -> new Claimed(queue, trigger, deliveries, memory.reserve(url, bytes(deliveries))));
         var unused = receive.whenComplete((claimed, failure) -> onReceived.run());
     }
 
@@ -152,8 +153,15 @@ final class Intake {
     private HeldMessage hold(Claimed claimed, Delivery delivery) {
         Queue queue = claimed.queue();
         ReceivedMessage message = ReceivedMessage.of(queue, delivery, receipts.write(delivery.receipt()));
-        byte[] record = SqsEvent.record(message, QueueArn.of(queue.key()));
+        Trigger trigger = claimed.trigger();
+        byte[] record = SqsEvent.record(
+                message,
+                QueueArn.of(queue.key()),
+                !trigger.definition().window().isZero());
         return new HeldMessage(
-                message.messageId(), record, delivery.receipt(), memory.reserve(claimed.url(), record.length));
+                message.messageId(),
+                record,
+                delivery.receipt(),
+                memory.reserve(trigger.endpoint().url(), record.length));
     }
 }

@@ -146,9 +146,14 @@ final class Leases {
         end(done, () -> messages.delete(queue(), HeldMessage.receipts(done), SqsReceipts.rule(queue())));
     }
 
-    /** Makes messages visible at once. */
-    void release(List<HeldMessage> unused) {
-        end(unused, () -> hide(unused, receipt -> 0));
+    /** Makes messages that no function has seen visible at once, and takes back their receives. */
+    void release(List<HeldMessage> unseen) {
+        end(unseen, () -> {
+            List<VisibilityChange> changes = HeldMessage.receipts(unseen).stream()
+                    .map(VisibilityChange::takeBack)
+                    .toList();
+            return messages.changeVisibility(queue(), changes, ReceiptRule.ONCE);
+        });
     }
 
     /** Lets messages return when they would have without a lease. */

@@ -21,7 +21,7 @@ class MappingMetrics implements MappingObserver {
 
     @Override
     public void invoked(EventSourceMapping mapping, Outcome.Kind outcome, String reason, int messages) {
-        if (outcome == Outcome.Kind.SUCCESS || outcome == Outcome.Kind.FUNCTION_ERROR) {
+        if (outcome.hasReachedFunction()) {
             count(mapping, "invoked", messages);
         }
     }

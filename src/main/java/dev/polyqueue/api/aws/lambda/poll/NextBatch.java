@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Collects received messages until they make a batch (contract section 4). Not thread-safe. */
 final class NextBatch {
@@ -75,8 +76,12 @@ final class NextBatch {
                 .anyMatch(group -> others.stream().anyMatch(other -> group.equals(other.messageGroup())));
     }
 
-    /** Removes the messages of these FIFO message groups. */
-    List<HeldMessage> takeAllOf(Set<String> groups) {
+    /** Removes the messages that are in the same FIFO message group as one of the others. */
+    List<HeldMessage> takeFollowersOf(List<HeldMessage> others) {
+        Set<String> groups = others.stream()
+                .map(HeldMessage::messageGroup)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
         List<HeldMessage> taken = messages.stream()
                 .filter(message -> groups.contains(message.messageGroup()))
                 .toList();

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,6 +40,12 @@ final class Poller {
     private static final long PAUSE_MILLIS = 1_000;
 
     private static final long NOT_PAUSED = 0;
+
+    /** Suspect batches wait this much longer than a pause, so that a new batch arrives before they can cause a crash. */
+    private static final long HEAD_START_MILLIS = 250;
+
+    /** After this many suspect batches, the endpoint is to blame, and the other messages stay in the queue. */
+    private static final int MAX_SUSPECTS = 100;
 
     /**
      * What all pollers share.
@@ -82,6 +89,9 @@ final class Poller {
 
     /** Epoch milliseconds of real time. */
     private long pausedUntil = NOT_PAUSED;
+
+    /** Epoch milliseconds of real time. */
+    private long suspectsWaitUntil;
 
     /** The number of receives begun and invocations ended. */
     private long progress;
@@ -177,11 +187,16 @@ final class Poller {
         batch.takeResult().ifPresent(result -> {
             progress++;
             reporter.invoked(result, batch.messages().size());
+            batches.remove(batch);
             if (result.hasReachedFunction()) {
-                batches.remove(batch);
                 settler.settle(batch.messages(), result, definition());
             } else {
+                batches.add(batch); // at the end, so that suspect batches take turns
+                if (batch.isSuspect()) {
+                    settler.releaseFollowers(batch.messages());
+                }
                 pause();
+                suspectsWaitUntil = pausedUntil + HEAD_START_MILLIS;
             }
         });
     }
@@ -206,27 +221,29 @@ final class Poller {
     }
 
     private void dropOrReleaseWaiting(@Nullable Queue queue) {
-        next.retain(waiting -> stillWanted(waiting, queue));
+        List<HeldMessage> unwanted = new ArrayList<>();
+        UnaryOperator<List<HeldMessage>> stillWanted = waiting -> {
+            if (stopped) {
+                unwanted.addAll(waiting);
+                return List.of();
+            }
+            return leases.dropLost(waiting, queue);
+        };
+        next.retain(stillWanted);
         for (Batch batch : List.copyOf(batches)) {
             if (!batch.isInvoked()) {
-                batch.retain(waiting -> stillWanted(waiting, queue));
+                batch.retain(stillWanted);
                 if (batch.messages().isEmpty()) {
                     batch.giveUpPlace();
                     batches.remove(batch);
                 }
             }
         }
-    }
-
-    private List<HeldMessage> stillWanted(List<HeldMessage> waiting, @Nullable Queue queue) {
-        if (stopped) {
-            leases.release(waiting);
-            return List.of();
-        }
-        return leases.dropLost(waiting, queue);
+        leases.release(unwanted); // in one write, which keeps their order
     }
 
     private void invoke() {
+        retrySuspect();
         batches.forEach(this::invoke);
         while (mayBeginBatch() && isNextBatchDue()) {
             Batch batch = new Batch(next.take(definition()), services.invoker(), this::wake);
@@ -236,17 +253,45 @@ final class Poller {
     }
 
     private void invoke(Batch batch) {
-        if (batch.isIdle() && !isPaused()) {
+        if (batch.isIdle() && !batch.isSuspect() && !isPaused()) {
             batch.askForPlace(trigger.endpoint());
         }
         batch.invokeIfPlaced();
     }
 
+    /** Tries one suspect batch at a time. Once the endpoint has answered another batch, a close is a failure. */
+    private void retrySuspect() {
+        List<Batch> suspects = suspects();
+        if (suspects.isEmpty() || !suspects.stream().allMatch(Batch::isIdle)) {
+            return;
+        }
+        if (realNow() < suspectsWaitUntil) {
+            realAlarm.setNoLaterThan(suspectsWaitUntil);
+        } else if (isBelowMaximumConcurrency()) {
+            suspects.get(0).askForPlace(trigger.endpoint());
+        }
+    }
+
+    private List<Batch> suspects() {
+        return batches.stream().filter(Batch::isSuspect).toList();
+    }
+
     /** The rest of a FIFO message group that did not fit into an event waits for that event's outcome. */
     private boolean mayBeginBatch() {
+        return isBelowMaximumConcurrency()
+                && suspects().size() < MAX_SUSPECTS
+                && batches.stream()
+                        .allMatch(batch ->
+                                (batch.isAtFunction() || batch.isSuspect()) && !next.sharesGroupWith(batch.messages()));
+    }
+
+    private boolean isBelowMaximumConcurrency() {
         Integer max = definition().maximumConcurrency();
-        return (max == null || batches.size() < max)
-                && batches.stream().allMatch(batch -> batch.isAtFunction() && !next.sharesGroupWith(batch.messages()));
+        return max == null
+                || batches.stream()
+                                .filter(batch -> !batch.isSuspect() || !batch.isIdle())
+                                .count()
+                        < max;
     }
 
     /** A batch that has no memory to grow does not wait for the end of its window. */
@@ -319,6 +364,11 @@ final class Poller {
     synchronized boolean hasReleased() {
         step();
         return !leases.isWriting() && !intake.hasEnded();
+    }
+
+    /** Whether a receive is open, which may bring messages even after a stop. */
+    boolean isReceiving() {
+        return intake.isReceiving();
     }
 
     /** Whether it has stopped, and holds no message any more. */

@@ -118,7 +118,7 @@ public final class Pollers implements ServerConsumers, AutoCloseable {
                 .filter(id -> !wanted.containsKey(id))
                 .forEach(this::stop);
         wanted.values().forEach(this::start);
-        stopping.removeIf(Poller::isFinished);
+        stopping.removeIf(poller -> !poller.isReceiving() && poller.isFinished());
     }
 
     private Map<UUID, Trigger> triggers(Functions functions) {
@@ -253,7 +253,11 @@ public final class Pollers implements ServerConsumers, AutoCloseable {
         if (server.equals(event.getApplicationContext())) {
             List<Poller> all = stopAll();
             if (!all.isEmpty()) {
-                repeat(() -> all.stream().allMatch(Poller::isFinished) ? TRUE : FALSE, STOP_TIMEOUT)
+                awaitReleased(all)
+                        .exceptionally(failure -> false)
+                        .thenCompose(released ->
+                                repeat(() -> all.stream().allMatch(Poller::isFinished) ? TRUE : FALSE, STOP_TIMEOUT))
+                        .completeOnTimeout(false, STOP_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                         .join();
             }
         }

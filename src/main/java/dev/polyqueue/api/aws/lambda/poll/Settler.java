@@ -26,7 +26,11 @@ final class Settler {
             reporter.filtered(leases.queue(), HeldMessage.receipts(received.refused()));
             leases.delete(received.refused());
         }
-        fail(received.undecided(), List.of(), Intake.Received.UNDECIDED_REASON);
+        // Only a message that had the filters' whole time to itself is to blame.
+        List<HeldMessage> undecided = received.undecided();
+        int blamed = undecided.size() == received.deliveries().size() ? Math.min(1, undecided.size()) : 0;
+        fail(undecided.subList(0, blamed), Intake.Received.UNDECIDED_REASON);
+        leases.release(undecided.subList(blamed, undecided.size()));
     }
 
     /** Settles a batch that has reached the function. */
@@ -51,7 +55,13 @@ final class Settler {
             }
         }
         leases.delete(done);
-        fail(failed, next.takeAllOf(failedGroups), result.response().reason());
+        releaseFollowers(failed);
+        fail(failed, result.response().reason());
+    }
+
+    /** Releases the later messages of the same FIFO message groups, which did not fit into the event. */
+    void releaseFollowers(List<HeldMessage> messages) {
+        leases.release(next.takeFollowersOf(messages));
     }
 
     private Set<String> failedIds(Batch.Result result, MappingDefinition mapping) {
@@ -66,14 +76,11 @@ final class Settler {
         return Set.of();
     }
 
-    /** @param followers later messages of the same FIFO message groups, which did not fit into the event */
-    private void fail(List<HeldMessage> failed, List<HeldMessage> followers, String reason) {
+    private void fail(List<HeldMessage> failed, String reason) {
         if (failed.isEmpty()) {
             return;
         }
         reporter.failed(leases.queue(), HeldMessage.receipts(failed), reason);
-        List<HeldMessage> returning = new ArrayList<>(failed);
-        returning.addAll(followers);
-        leases.fail(returning);
+        leases.fail(failed);
     }
 }

@@ -21,8 +21,12 @@ final class SqsEvent {
 
     private SqsEvent() {}
 
-    /** One record, as JSON in UTF-8. */
-    static byte[] record(ReceivedMessage message, QueueArn queue) {
+    /**
+     * One record, as JSON in UTF-8.
+     *
+     * @param hasWindow whether the mapping has a batching window, with which AWS writes a missing digest as null
+     */
+    static byte[] record(ReceivedMessage message, QueueArn queue, boolean hasWindow) {
         byte[] body = message.body().bytes();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (JsonGenerator json = JsonMapper.shared().createGenerator(out)) {
@@ -38,6 +42,8 @@ final class SqsEvent {
             json.writeEndObject();
             if (message.md5OfMessageAttributes() != null) {
                 json.writeStringProperty("md5OfMessageAttributes", message.md5OfMessageAttributes());
+            } else if (hasWindow) {
+                json.writeNullProperty("md5OfMessageAttributes");
             }
             json.writeStringProperty("md5OfBody", message.md5OfBody());
             json.writeStringProperty("eventSource", "aws:sqs");

@@ -50,6 +50,7 @@ class AnswersIT {
                 argumentSet("SAM with Python", Answer.of(200, PYTHON_ERROR, SAM), "ValueError: boom"),
                 argumentSet("SAM's timeout", Answer.of(200, "", SAM), "allowEmptyAnswer"),
                 argumentSet("an asynchronous answer", Answer.of(202, ""), "status 202"),
+                argumentSet("a wrong port", Answer.ok("\n<!DOCTYPE html><title>Shop</title>"), "an HTML page"),
                 argumentSet("an old SAM", Answer.of(501, "", SAM), "status 501"),
                 argumentSet("cargo lambda", Answer.of(500, NODE_ERROR), "status 500: Error: boom"));
     }

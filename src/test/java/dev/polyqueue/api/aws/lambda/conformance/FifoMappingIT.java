@@ -92,7 +92,7 @@ class FifoMappingIT {
 
         queue.map();
         queue.awaitIdle();
-        assertThat(queue.inFlight()).isEqualTo(5);
+        assertThat(queue.inFlight()).isEqualTo(3);
         queue.advance(VISIBILITY_TIMEOUT);
 
         assertThat(queue.batches().stream()
@@ -104,7 +104,7 @@ class FifoMappingIT {
 
     @Test
     @Contract(value = "4", evidence = Evidence.ASSUMED)
-    void aMessageThatTakesTheFiltersTooLongFailsWithThoseThatFollow() {
+    void aMessageThatTakesTheFiltersTooLongFailsAloneAndIsNotOvertaken() {
         // Each of 529 alternatives tries 100 wildcards on 100,000 values.
         String anyOf = "{\"$or\":[" + join(23, "{\"k\":[1,1%d]}") + "]}";
         String slow =
@@ -117,7 +117,7 @@ class FifoMappingIT {
         queue.awaitIdle();
 
         assertThat(queue.batches()).isEmpty();
-        assertThat(queue.inFlight()).isEqualTo(2);
+        assertThat(queue.inFlight()).isEqualTo(1);
         assertThat(queue.pollers().latestFailure(queue.mapping()).orElseThrow().reason())
                 .isEqualTo("the filters took more than 5 s");
     }

@@ -99,7 +99,7 @@ final class MappedQueue implements AutoCloseable {
                 .sendMessage(request -> request.queueUrl(url())
                         .messageBody(body)
                         .messageGroupId(group)
-                        .messageDeduplicationId(Sns.newName()))
+                        .messageDeduplicationId(arn.endsWith(".fifo") ? Sns.newName() : null))
                 .messageId();
     }
 

@@ -134,6 +134,10 @@ class MappingOutageIT {
             queue.awaitEmpty();
 
             assertThat(queue.batches()).containsExactly(List.of("running", "too"), List.of("waiting", "later"));
+            assertThat(queue.function.invocations().get(1).records())
+                    .map(record ->
+                            record.at("/attributes/ApproximateReceiveCount").asString())
+                    .containsOnly("1");
         }
     }
 }

@@ -79,6 +79,20 @@ class SqsEventIT {
     }
 
     @Test
+    @Contract(value = "3", evidence = Contract.Evidence.REPORTED)
+    void withABatchingWindowARecordWithoutAttributesHasANullDigest() {
+        try (MappedQueue queue = MappedQueue.standard()) {
+            queue.map(members -> members.batchSize(1).maximumBatchingWindowInSeconds(1));
+            queue.send("order");
+
+            JsonNode record =
+                    queue.function.awaitInvocations(1).get(0).records().get(0);
+
+            assertThat(record.path("md5OfMessageAttributes").isNull()).isTrue();
+        }
+    }
+
+    @Test
     void theEventOfAFifoQueueHasTheGroupTheSequenceNumberAndAllAttributes() {
         try (MappedQueue queue = MappedQueue.fifo()) {
             queue.map();

@@ -185,6 +185,31 @@ class TopicSubscriptionIT {
     }
 
     @Test
+    @Contract(value = "5", evidence = Evidence.ASSUMED)
+    void aMessageOutlastsAnEndpointThatAnswers503ForTenMinutes() {
+        startAndSubscribe();
+        endpoint.answering(Answer.of(503, ""));
+        sns.publish(topic, "x");
+        advance(600);
+
+        endpoint.answering(Answer.ok("null")).forgetInvocations();
+
+        assertThat(invocationsAfter(3_600)).isEqualTo(1);
+    }
+
+    @Test
+    @Contract(value = "5", evidence = Evidence.ASSUMED)
+    void anHtmlPageIsAFailure() {
+        startAndSubscribe();
+        endpoint.answering(Answer.ok("<html></html>"));
+
+        sns.publish(topic, "x");
+
+        assertThat(invocationsAfter(3_600)).isEqualTo(3);
+        assertThat(tools.get("events?type=pushFailed").body().toString()).contains("an HTML page");
+    }
+
+    @Test
     void aFunctionThatStartsAMinuteLateGetsEveryMessageOnce() {
         subscribe(endpoint.url());
         List<String> messages = publish(20);

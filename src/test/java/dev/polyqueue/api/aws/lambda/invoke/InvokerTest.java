@@ -89,6 +89,10 @@ class InvokerTest {
             204 | ''                                          | FUNCTION_ERROR   | status 204
             500 | {"errorType":"T","errorMessage":"m"}        | FUNCTION_ERROR   | status 500: T: m
             429 | {"errorType":"T"}                           | NOT_REACHED      | status 429
+            503 | <html>                                      | NOT_REACHED      | status 503
+            200 | <HTML lang="en">                            | FUNCTION_ERROR   | an HTML page
+            200 | "<html>"                                    | SUCCESS          | ''
+            200 | <order/>                                    | SUCCESS          | ''
             404 | {"errorType":"T"}                           | UNKNOWN_FUNCTION | /handler/invocations: it returned
             """)
     @Contract(value = "2.2", evidence = Evidence.ASSUMED)
@@ -104,6 +108,15 @@ class InvokerTest {
     @Contract("2.2")
     void theErrorHeaderCountsWithAnyValue(String header) {
         assertThat(outcomeOf(Answer.of(200, "null", header)).kind()).isEqualTo(Kind.FUNCTION_ERROR);
+    }
+
+    /** Web frameworks give that type to any text, also to a handler's result. */
+    @Test
+    void theContentTypeOfHtmlCountsOnlyWithMarkup() {
+        String html = "Content-Type: text/html; charset=utf-8";
+
+        assertThat(outcomeOf(Answer.of(200, "<p>It works", html)).reason()).contains("an HTML page");
+        assertThat(outcomeOf(Answer.of(200, "\"<p>\"", html)).kind()).isEqualTo(Kind.SUCCESS);
     }
 
     @Test
@@ -154,6 +167,7 @@ class InvokerTest {
 
     @Test
     void aClosedConnectionIsAFunctionErrorOnlyOnceTheEndpointHasAnswered() {
+        assertThat(outcomeOf(Answer.of(503, "")).kind()).isEqualTo(Kind.NOT_REACHED);
         assertThat(outcomeOf(Answer.closed()).kind()).isEqualTo(Kind.NOT_REACHED);
         assertThat(outcomeOf(Answer.reset()).kind()).isEqualTo(Kind.NOT_REACHED);
         assertThat(outcomeOf(Answer.ok("null")).kind()).isEqualTo(Kind.SUCCESS);

@@ -1,0 +1,154 @@
+package dev.polyqueue.api.aws.lambda.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName;
+
+/** Messages that no function has seen. Each queue here allows one receive, so a second one makes a dead letter. */
+@Contract(value = "4", evidence = Evidence.ASSUMED)
+class UnseenMessagesIT {
+
+    private static final Answer SUCCESS = Answer.ok("null");
+    private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Sns aws = Sns.newAccount();
+    private String deadLetters;
+
+    @Test
+    void anEndpointThatAnswers503CausesNoDeadLetters() {
+        try (MappedQueue queue = queue(false)) {
+            queue.function.answering(Answer.of(503, "<html>Service Unavailable</html>"));
+            queue.send("a", "b");
+            queue.map();
+            queue.function.awaitInvocations(1);
+
+            queue.advance(VISIBILITY_TIMEOUT.multipliedBy(2));
+            queue.function.answering(SUCCESS);
+            queue.awaitEmpty();
+
+            assertThat(aws.bodies(deadLetters)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void disablingAThrottledMappingTakesBackTheReceiveAndKeepsTheOrder(boolean fifo) {
+        try (MappedQueue queue = queue(fifo)) {
+            queue.function.answering(Answer.of(429, ""));
+            List.of("a", "b", "c", "d", "e").forEach(body -> queue.sendToGroup("group", body));
+            queue.map(members -> members.batchSize(2));
+            queue.function.awaitInvocations(1);
+
+            queue.update(members -> members.enabled(false));
+            await().until(queue::visible, visible -> visible == 5);
+            assertThat(queue.inFlight()).isZero();
+            queue.advance(Duration.ofSeconds(1));
+
+            List<Message> messages = aws.sqs
+                    .receiveMessage(request -> request.queueUrl(queue.url())
+                            .maxNumberOfMessages(10)
+                            .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
+                    .messages();
+            String now = Long.toString(aws.server.bean(Clocks.class).now(aws.account));
+            assertThat(messages).extracting(Message::body).containsExactly("a", "b", "c", "d", "e");
+            assertThat(messages)
+                    .allSatisfy(message -> assertThat(message.attributesAsStrings())
+                            .containsEntry("ApproximateReceiveCount", "1")
+                            .containsEntry("ApproximateFirstReceiveTimestamp", now));
+        }
+    }
+
+    @Test
+    void disablingTakesBackTheReceiveOfABatchThatIsStillBeingCollected() {
+        try (MappedQueue queue = queue(false)) {
+            queue.map(members -> members.batchSize(2).maximumBatchingWindowInSeconds(300));
+            queue.send("a");
+            await().until(queue::inFlight, inFlight -> inFlight == 1);
+
+            queue.update(members -> members.enabled(false));
+            await().until(queue::visible, visible -> visible == 1);
+            queue.update(members -> members.enabled(true).batchSize(1));
+            queue.awaitEmpty();
+
+            assertThat(queue.function.bodies()).containsExactly("a");
+        }
+    }
+
+    @Test
+    void fifoMessagesThatDidNotFitIntoAFailedEventAreNoDeadLetters() {
+        try (MappedQueue queue = queue(true)) {
+            // Each takes 2 MB in JSON, so an event holds three.
+            IntStream.range(0, 4).forEach(i -> queue.sendToGroup("group", i + "\"".repeat(1_000_000)));
+            queue.function.answering(Answer.error("Error", ""));
+            queue.map();
+            queue.function.awaitInvocations(1);
+            queue.function.answering(SUCCESS);
+
+            queue.advance(VISIBILITY_TIMEOUT);
+            queue.awaitEmpty();
+
+            assertThat(queue.function.bodies()).map(body -> body.charAt(0)).containsExactly('0', '1', '2', '3');
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void messagesThatMakeTheEndpointCloseTheConnectionFailOnceItHasAnsweredAnother(boolean fifo) {
+        try (MappedQueue queue = queue(fifo)) {
+            List<String> good = List.of("1", "2", "3", "4", "5");
+            List<String> fatal = List.of("fatal1", "fatal2");
+            queue.function.handling(invocation -> good.containsAll(invocation.bodies()) ? SUCCESS : Answer.closed());
+            fatal.forEach(body -> queue.sendToGroup(body, body));
+            good.forEach(body -> queue.sendToGroup("good", body));
+
+            queue.map(members -> members.batchSize(1).scalingConfig(scaling -> scaling.maximumConcurrency(2)));
+
+            await().until(queue.function::bodies, bodies -> bodies.containsAll(good));
+            await().until(() -> {
+                queue.advance(VISIBILITY_TIMEOUT);
+                return queue.visible() + queue.inFlight() == 0;
+            });
+            assertThat(aws.bodies(deadLetters)).containsExactlyInAnyOrderElementsOf(fatal);
+        }
+    }
+
+    @Test
+    void anEndpointThatClosesEveryConnectionCausesNoDeadLetters() {
+        try (MappedQueue queue = queue(false)) {
+            queue.function.answering(Answer.closed());
+            queue.send("a", "b");
+            queue.map(members -> members.batchSize(1));
+            await().until(queue.function::bodies, bodies -> Collections.frequency(bodies, "a") > 1);
+
+            queue.advance(VISIBILITY_TIMEOUT.multipliedBy(2));
+            queue.function.answering(SUCCESS);
+            queue.awaitEmpty();
+
+            assertThat(aws.bodies(deadLetters)).isEmpty();
+        }
+    }
+
+    private MappedQueue queue(boolean fifo) {
+        Map<String, String> attributes = new HashMap<>(fifo ? Map.of("FifoQueue", "true") : Map.of());
+        deadLetters = aws.queue(attributes);
+        attributes.put("RedrivePolicy", "{\"deadLetterTargetArn\":\"" + deadLetters + "\",\"maxReceiveCount\":1}");
+        return new MappedQueue(aws, new FunctionEndpoint(), attributes);
+    }
+}
