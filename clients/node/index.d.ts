@@ -88,9 +88,9 @@ export interface Polyqueue {
   expect(source: Source, options: EventCriteria & Count): Promise<QueueEvent[]>;
 
   /**
-   * Waits for the account to become idle, then checks that no event matches. The default type is as for expect. Unless
-   * allowPending is set, it also fails if a message was sent and nobody in the account asks for messages in time, or if
-   * a message is still in flight after settle.
+   * Waits for the application to finish its messages, then checks that no event matches. The default type is as for
+   * expect. Unless allowPending is set, it also fails if messages are still unfinished after settle, or if nobody in the
+   * account asks for messages in time.
    */
   expectNone(source: Source, type?: EventType, options?: EventCriteria & Pick<Count, 'settle' | 'allowPending'>): Promise<void>;
   expectNone(source: Source, options: EventCriteria & Pick<Count, 'settle' | 'allowPending'>): Promise<void>;
@@ -113,7 +113,8 @@ export interface Polyqueue {
 
   /**
    * Waits until the queue has no visible, delayed or in-flight messages. Once one of an OCI queue's consumer groups has
-   * been polled, it ignores those that never have been.
+   * been polled, it ignores those that never have been. The test gets a warning if no message ever reaches the queue, or
+   * if it does not check the queue's dead letters.
    */
   awaitIdle(queue: string, options?: Wait & InConsumerGroup): Promise<void>;
 
@@ -216,11 +217,17 @@ export interface InConsumerGroup {
 export interface Count extends Wait {
   /** The minimum number of matches, 1 by default. */
   atLeast?: number;
-  /** The exact number of matches, instead of atLeast. Counted once the account is idle, to catch extra ones. */
+  /**
+   * The exact number of matches, instead of atLeast. Counted once the application has finished its messages, to catch
+   * extra ones. Fails if any are still unfinished after settle.
+   */
   exactly?: number;
-  /** How long `exactly` waits for the account to become idle, 3 seconds by default. */
+  /** How long `exactly` waits for unfinished messages, 3 seconds by default. */
   settle?: Duration;
-  /** For a check for none: the application need not have finished its messages, as in a test of a producer. */
+  /**
+   * Lets `exactly` and expectNone pass although nobody polls, or messages are unfinished: received and not deleted,
+   * awaiting a push or its retry, or visible or delayed in a queue that has been polled or has a trigger.
+   */
   allowPending?: boolean;
 }
 

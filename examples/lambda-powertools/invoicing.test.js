@@ -21,6 +21,14 @@ test('an order is invoiced', async () => {
   await polyqueue.awaitIdle('orders');
 });
 
+test('every order of a batch is invoiced', async () => {
+  for (const id of ['1', '2', '3']) await sendOrder({ id, amount: 10 });
+
+  await polyqueue.trigger('orders', handler, mapping); // finds all three, and passes them in one event
+
+  await polyqueue.expect('invoices', 'sent', { exactly: 3 });
+});
+
 test('only the invalid order of a batch is retried', async () => {
   await polyqueue.freeze(); // so that the visibility timeout ends only when the test says so
   for (const amount of [10, 20, -1, 30, 40]) await sendOrder({ id: `for ${amount}`, amount });
@@ -29,9 +37,10 @@ test('only the invalid order of a batch is retried', async () => {
   await polyqueue.expect('orders', 'invokeFailed', { fields: { amount: -1 } });
   await polyqueue.advance('30s'); // the visibility timeout
 
-  await polyqueue.expect('orders', 'received', { fields: { amount: -1 }, exactly: 2 });
-  await polyqueue.expect('orders', 'deleted', { exactly: 4 });
-  await polyqueue.expect('invoices', 'sent', { exactly: 4 });
+  // The invalid order has failed again, and is waiting for its third attempt
+  await polyqueue.expect('orders', 'received', { fields: { amount: -1 }, exactly: 2, allowPending: true });
+  await polyqueue.expect('orders', 'deleted', { exactly: 4, allowPending: true });
+  await polyqueue.expect('invoices', 'sent', { exactly: 4, allowPending: true });
 });
 
 test('an invalid order is retried and dead-lettered', async () => {

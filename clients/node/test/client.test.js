@@ -41,9 +41,21 @@ test('every criterion selects events', async (t) => {
   }
 });
 
+test('an exact check fails on unfinished work, unless that is allowed', async (t) => {
+  const { account, sqs, QueueUrl, send } = setUp(t);
+  await account.expectNone('orders', { allowPending: true }); // although no client has used the account
+  await send('one');
+  await sqs.receiveMessage({ QueueUrl });
+
+  for (const [check, name] of [['expect', 'orders'], ['expectRequest', 'SendMessage']]) {
+    await assert.rejects(account[check](name, { exactly: 1, settle: '0s' }), /1 message is still unfinished/);
+    await account[check](name, { exactly: 1, settle: '0s', allowPending: true });
+  }
+});
+
 test('checks can fail', async (t) => {
   const { account, sqs, send } = setUp(t);
-  await sqs.listQueues(); // checks for nothing fail in an account that no client uses
+  await sqs.listQueues(); // checks for nothing wait for a consumer in an account that no client uses
   await account.expectNone('orders');
   await account.expectNone({ topic: 'news' });
   await account.awaitIdle('orders');

@@ -51,7 +51,7 @@ test('the window, filters and partial failures apply, also with a callback', asy
   const filters = [{ body: { kind: ['order'] } }, '{"body": {"kind": ["refund"]}}'];
   await account.trigger('orders', handler, { batchingWindowSeconds: 20, reportBatchItemFailures: true, filters });
   const [failing, succeeding, filtered] = await send('{"kind": "order"}', '{"kind": "refund"}', '{"kind": "other"}');
-  await account.expect('orders', 'deleted', { messageId: filtered });
+  await account.expect('orders', 'dropped', { messageId: filtered });
   await account.expect('orders', 'received', { atLeast: 3 });
   assert.deepEqual(batches, []);
 

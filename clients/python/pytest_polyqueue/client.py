@@ -192,10 +192,12 @@ class Polyqueue:
             type: see :meth:`events`. By default "sent", "published" for a topic, or "pushed" for an
                 ``endpoint``, which is a phone number, email address or URL.
             at_least: the minimum number of events, 1 by default.
-            exactly: the exact number, instead of ``at_least``. Counted once the account is idle, to catch extra events.
+            exactly: the exact number, instead of ``at_least``. Counted once the application has finished its
+                messages, to catch extra events. Fails if any are still unfinished after ``settle``.
             wait: how long to wait for them.
-            settle: how long ``exactly`` waits for the account to become idle, 3 seconds by default.
-            allow_pending: for ``exactly=0``, see :meth:`expect_none`.
+            settle: how long ``exactly`` waits for unfinished messages, 3 seconds by default.
+            allow_pending: lets ``exactly`` pass although messages are unfinished: received and not deleted, awaiting a
+                push or its retry, or visible or delayed in a queue that has been polled or has a trigger.
             criteria: as for :meth:`events`.
         """
         default = "pushed" if "endpoint" in criteria else "published" if "topic" in criteria else "sent"
@@ -211,10 +213,10 @@ class Polyqueue:
         allow_pending: bool = False,
         **criteria: Any,
     ) -> None:
-        """Waits for the account to become idle, then checks that no event matches. See :meth:`expect`.
+        """Waits for the application to finish its messages, then checks that no event matches. See :meth:`expect`.
 
-        It also fails if a message was sent and nobody in the account asks for messages in time, or if a message is
-        still in flight after ``settle``. ``allow_pending=True`` says that this is intended, as in a test of a producer.
+        It also fails if messages are still unfinished after ``settle``, or if nobody in the account asks for messages
+        in time. ``allow_pending=True`` says that this is intended, as in a test of a producer.
         """
         self.expect(queue, type, exactly=0, settle=settle, allow_pending=allow_pending, **criteria)
 
@@ -265,7 +267,8 @@ class Polyqueue:
     def await_idle(self, queue: str, *, consumer_group: str | None = None, wait: Duration | None = None) -> None:
         """Waits until the queue, or one OCI consumer group, has no visible, delayed or in-flight messages.
 
-        Once one of a queue's consumer groups has been polled, it ignores those that never have been.
+        Once one of a queue's consumer groups has been polled, it ignores those that never have been. The test gets a
+        warning if no message ever reaches the queue, or if it does not check the queue's dead letters.
         """
         self._call("GET", f"queues/{_quote(queue)}/idle", consumerGroup=consumer_group, wait=self._wait(wait))
 

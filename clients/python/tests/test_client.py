@@ -49,8 +49,19 @@ def test_every_criterion_selects_events(account):
         account.expect_none("orders", body={"id": 42})
 
 
+def test_an_exact_check_fails_on_unfinished_work_unless_that_is_allowed(account, orders):
+    account.expect_none("orders", allow_pending=True)  # although no client has used the account
+    orders.send_message(MessageBody="one")
+    orders.receive_messages()
+
+    for check, name in ((account.expect, "orders"), (account.expect_request, "SendMessage")):
+        with pytest.raises(CheckFailed, match="1 message is still unfinished"):
+            check(name, exactly=1, settle=0)
+        check(name, exactly=1, settle=0, allow_pending=True)
+
+
 def test_checks_can_fail(account, orders):
-    orders.load()  # checks for nothing fail in an account that no client uses
+    orders.load()  # checks for nothing wait for a consumer in an account that no client uses
     account.expect_none("orders")
     account.expect_none(topic="news")
     account.await_idle("orders")

@@ -72,7 +72,7 @@ def test_the_window_filters_and_partial_failures_apply(account, send):
     filters = [{"body": {"kind": ["order"]}}, json.dumps({"body": {"kind": ["refund"]}})]
     account.trigger("orders", handler, batching_window_seconds=20, report_batch_item_failures=True, filters=filters)
     failing, succeeding, filtered = send('{"kind": "order"}', '{"kind": "refund"}', '{"kind": "other"}')
-    account.expect("orders", "deleted", message_id=filtered)
+    account.expect("orders", "dropped", message_id=filtered)
     account.expect("orders", "received", at_least=3)
     assert batches == []
 

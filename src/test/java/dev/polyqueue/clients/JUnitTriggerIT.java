@@ -1,6 +1,7 @@
 package dev.polyqueue.clients;
 
 import static dev.polyqueue.junit.Events.deleted;
+import static dev.polyqueue.junit.Events.dropped;
 import static dev.polyqueue.junit.Events.invokeFailed;
 import static dev.polyqueue.junit.Events.received;
 import static dev.polyqueue.junit.TriggerSpec.handler;
@@ -143,7 +144,7 @@ class JUnitTriggerIT {
                         .reportBatchItemFailures()
                         .filter("{\"body\": {\"kind\": [\"order\"]}}")
                         .filter("{\"body\": {\"kind\": [\"refund\"]}}"));
-        polyqueue.expect(deleted("orders").messageId(filtered), PATIENCE);
+        polyqueue.expect(dropped("orders").messageId(filtered), PATIENCE);
         polyqueue.expect(received("orders").atLeast(3), PATIENCE);
         assertThat(sizes).isEmpty();
 

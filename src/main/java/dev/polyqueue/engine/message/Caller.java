@@ -12,6 +12,11 @@ public interface Caller {
         return "";
     }
 
+    /** Whether it is a consumer inside this server, that is, an event source mapping. */
+    default boolean isInternal() {
+        return false;
+    }
+
     /** Takes one of the server's long-poll slots until the request is answered. Returns false if none is free. */
     default boolean mayWait() {
         return true;

@@ -76,9 +76,6 @@ final class ConsumerGroupReceivers implements Claim {
 
     private long lastUsed;
 
-    /** The last time that a receiver arrived or left, in epoch milliseconds of real time. */
-    private long polledAt;
-
     private long deliveredCount;
 
     ConsumerGroupReceivers(
@@ -131,11 +128,6 @@ final class ConsumerGroupReceivers implements Claim {
         return receivers.size();
     }
 
-    /** Whether a receiver waits, or has been here since the given real time. */
-    synchronized boolean isPolledSince(long time) {
-        return !receivers.isEmpty() || polledAt >= time;
-    }
-
     /** The number of messages delivered so far. */
     synchronized long deliveries() {
         return deliveredCount;
@@ -161,7 +153,6 @@ final class ConsumerGroupReceivers implements Claim {
                 return false;
             }
             receivers.add(receiver);
-            polledAt = realClock.now();
             queue = current;
             consumerGroup = definition;
             if (receiver.state() == State.WAITING) {
@@ -343,7 +334,6 @@ final class ConsumerGroupReceivers implements Claim {
                 if (!deliveries.isEmpty() || receiver.isOver(now, realNow) || allReceivers.isDraining()) {
                     receivers.remove(receiver);
                     answers.add(() -> answer(receiver, deliveries));
-                    polledAt = realNow;
                     deliveredCount += deliveries.size();
                 }
                 if (!deliveries.isEmpty()) {

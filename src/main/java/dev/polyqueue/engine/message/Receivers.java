@@ -173,12 +173,6 @@ public final class Receivers implements QueueListener {
         return paused.containsKey(account);
     }
 
-    /** Whether a receiver is waiting for the consumer group on this server, or was within the given real time. */
-    public boolean isPolled(ConsumerGroup consumerGroup, Duration within) {
-        long since = clocks.service().now() - within.toMillis();
-        return receiversOf(consumerGroup.id()).anyMatch(receivers -> receivers.isPolledSince(since));
-    }
-
     /** A number that changes whenever this server delivers a message of an account. */
     public long deliveries(String account) {
         return ofAccount(account).mapToLong(ConsumerGroupReceivers::deliveries).sum();

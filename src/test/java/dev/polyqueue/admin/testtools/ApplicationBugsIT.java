@@ -147,8 +147,8 @@ class ApplicationBugsIT {
         account.send(orders, "order");
         Message order = account.receive(orders).get(0);
 
-        assertThat(failure(account.get(noInvoice + "&settle=50ms"), 409, "StillInFlight"))
-                .contains("1 message is still in flight after 50 ms", "received 1 time and never deleted");
+        assertThat(failure(account.get(noInvoice + "&settle=50ms"), 409, "UnfinishedWork"))
+                .contains("1 message is still unfinished after 50 ms", "received 1 time and never deleted");
         assertThat(found("exactly=0&settle=50ms&allowPending=true")).isEmpty();
         account.delete(orders, order);
         assertThat(found("exactly=0&settle=50ms")).isEmpty();
@@ -159,7 +159,7 @@ class ApplicationBugsIT {
         account.send(orders, "order");
         account.sqs.receiveMessage(request -> request.queueUrl(orders).visibilityTimeout(0));
 
-        assertThat(failure(account.get(noInvoice + "&settle=1500ms"), 409, "StillInFlight"))
+        assertThat(failure(account.get(noInvoice + "&settle=1500ms"), 409, "UnfinishedWork"))
                 .contains("received 1 time and never deleted");
         account.sqs.deleteQueue(request -> request.queueUrl(orders));
         assertThat(found("exactly=0&settle=50ms")).isEmpty();
@@ -183,7 +183,7 @@ class ApplicationBugsIT {
             account.send(orders, "next");
             account.receive(orders).forEach(next -> account.delete(orders, next));
         }
-        failure(none.join(), 409, "StillInFlight");
+        failure(none.join(), 409, "UnfinishedWork");
     }
 
     @Test
@@ -196,7 +196,7 @@ class ApplicationBugsIT {
             assertThat(values(account.get("events?type=pushFailed&wait=60s"), "body"))
                     .hasSize(1);
 
-            assertThat(failure(account.get(noInvoice + "&settle=50ms"), 409, "StillInFlight"))
+            assertThat(failure(account.get(noInvoice + "&settle=50ms"), 409, "UnfinishedWork"))
                     .contains("could not be pushed by topic news");
             sns.client.deleteTopic(request -> request.topicArn(topic));
             assertThat(found("exactly=0&settle=50ms"))
@@ -216,7 +216,7 @@ class ApplicationBugsIT {
             });
             sns.publish(topic, "order");
 
-            assertThat(failure(account.get(noInvoice + "&settle=50ms"), 409, "StillInFlight"))
+            assertThat(failure(account.get(noInvoice + "&settle=50ms"), 409, "UnfinishedWork"))
                     .contains("was published to topic news", "is not pushed yet");
             handled.countDown();
             assertThat(found("exactly=0&settle=60s")).isEmpty();
@@ -264,9 +264,9 @@ class ApplicationBugsIT {
 
     @Test
     void anOptionWithoutEffectIsRefused() {
-        for (String query : List.of("raw=true", "raw=yes&body=a", "allowPending=true&exactly=1")) {
+        for (String query : List.of("raw=true", "raw=yes&body=a", "allowPending=true&atLeast=1")) {
             assertThat(failure(account.get("events?" + query), 400, "InvalidRequest"))
-                    .containsAnyOf("has no effect", "true or false", "only in a check for none");
+                    .containsAnyOf("has no effect", "true or false");
         }
     }
 

@@ -147,10 +147,8 @@ class ChecksIT {
         String name = "orders-" + account.number;
         try (CreatedAccount test = CreatedAccount.with("sqs: {queues: [{name: %s}]}".formatted(name))) {
             String none = "events?queue=" + name + "&type=deleted&exactly=0&allowPending=true";
-            for (String path : List.of(none, "queues/" + name + "/idle")) {
-                assertThat(failure(test.tools.get(path), 409, "WrongAccount"))
-                        .contains("No client has ever used account " + test.tools.number);
-            }
+            assertThat(test.tools.get("queues/" + name + "/idle").status()).isEqualTo(200);
+            assertThat(test.tools.get("warnings").at("/warnings/0").stringValue()).contains("no message reached");
             test.tools.send(test.url(name), "order");
             assertThat(values(test.tools.get(none), "type")).isEmpty();
 

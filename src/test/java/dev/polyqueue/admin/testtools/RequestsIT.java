@@ -268,7 +268,7 @@ class RequestsIT {
 
     @Test
     void aCheckThatCannotFailIsAnError() {
-        assertThat(failure(account.get("requests?exactly=0"), 409)).contains("No client has ever used");
+        assertThat(failure(account.get("requests?exactly=0&settle=0"), 409)).contains("No client has ever used");
         String orders = account.createQueue("orders");
         assertThat(failure(account.get("requests?queue=order&exactly=0"), 409)).contains("Did you mean orders?");
         Map.of(

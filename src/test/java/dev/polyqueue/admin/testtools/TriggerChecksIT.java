@@ -36,7 +36,7 @@ class TriggerChecksIT extends TriggerFixture {
                             "likewise 1 other",
                             FAILURE_REASON);
         }
-        assertThat(failure(tools.get("events?queue=dead&exactly=0&settle=10ms"), 409, "StillInFlight"))
+        assertThat(failure(tools.get("events?queue=dead&exactly=0&settle=10ms"), 409, "UnfinishedWork"))
                 .contains(FAILURE_REASON);
     }
 
@@ -93,20 +93,22 @@ class TriggerChecksIT extends TriggerFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"orders", "orders.fifo"})
-    void aFilteredMessageIsDeletedWithAReason(String queue) {
+    void aFilteredMessageIsDropped(String queue) {
         attach(queue, "'FilterCriteria':{'Filters':[{'Pattern':{'body':['a']}},{'Pattern':'{\\'body\\':[\\'b\\']}'}]}");
 
         Stream.of("a", "b", "other").forEach(body -> send(queue, body));
 
-        awaitEvents("type=deleted&atLeast=3", "type");
+        awaitEvents("type=deleted,dropped&atLeast=3", "type");
+        assertThat(events("type=deleted", "body")).containsExactlyInAnyOrder("a", "b");
         assertThat(endpoint.bodies()).containsExactlyInAnyOrder("a", "b");
-        assertThat(events("type=deleted&body=a", "reason")).containsExactly("");
-        assertThat(events("type=deleted&body=other", "reason"))
+        assertThat(events("type=dropped&body=other", "reason"))
                 .singleElement()
                 .asString()
                 .startsWith("no filter of the function");
-        assertThat(failure(tools.get("events?queue=dead&type=sent&atLeast=1"), 408, "Timeout"))
-                .contains("\"other\" was received 1 time and deleted from " + queue + " (no filter");
+        String dropped = "\"other\" was dropped from " + queue + ", because no filter of the function";
+        assertThat(failure(tools.get("events?type=deleted&body=other&atLeast=1"), 408, "Timeout"))
+                .containsOnlyOnce(dropped);
+        assertThat(tools.get("warnings").at("/warnings/0").stringValue()).contains(dropped);
     }
 
     @Test
@@ -131,6 +133,27 @@ class TriggerChecksIT extends TriggerFixture {
         send("orders", "nobody reads this");
 
         assertThat(tools.get("events?queue=dead&exactly=0").status()).isEqualTo(200);
+    }
+
+    @Test
+    void aDelayedMessageIsUnfinishedInAQueueWithATrigger() {
+        tools.sqs.sendMessage(
+                send -> send.queueUrl(url("declared")).messageBody("a").delaySeconds(900));
+
+        assertThat(failure(tools.get("events?queue=dead&exactly=0&settle=10ms"), 409, "UnfinishedWork"))
+                .contains("is delayed in declared");
+    }
+
+    @Test
+    void theTriggerOfAnEarlierTestMakesNoMessageUnfinished() {
+        attach("orders");
+        send("orders", "a");
+        awaitEvents("type=deleted", "type");
+        must("reset", "");
+
+        send("orders", "b");
+
+        assertThat(awaitEvents("queue=orders&type=sent&exactly=1", "body")).containsExactly("b");
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class Events {
         return inQueue(queue).type("received");
     }
 
-    /** A consumer deleted a message. */
+    /** A consumer deleted a message. One that a trigger's filter discards is {@link #dropped} instead. */
     public static Events deleted(String queue) {
         return inQueue(queue).type("deleted");
     }
@@ -92,7 +92,7 @@ public final class Events {
         return inQueue(queue).type("deduplicated");
     }
 
-    /** A message was sent that matched no consumer group's filter. */
+    /** A message was discarded, because it matched no filter of an OCI queue's consumer groups, or of a trigger. */
     public static Events dropped(String queue) {
         return inQueue(queue).type("dropped");
     }
@@ -216,20 +216,22 @@ public final class Events {
 
     /**
      * For {@code expect}: exactly this many events. Once that many are seen, the check waits for the application to
-     * become idle, for at most {@link #settle}, and counts again.
+     * finish its messages, and counts again. It fails if any are still {@linkplain #allowPending unfinished} after
+     * {@link #settle}.
      */
     public Events exactly(int count) {
         return with("exactly", count);
     }
 
-    /** How long {@link #exactly} waits for the application to become idle. The default is 3 seconds. */
+    /** How long {@link #exactly} waits for the application to finish its messages. The default is 3 seconds. */
     public Events settle(Duration timeout) {
         return with("settle", timeout);
     }
 
     /**
-     * For {@code expectNone}: the application need not have finished its messages, as in a test of a producer. See
-     * {@link Polyqueue#expectNone(Events)}.
+     * Lets {@link #exactly} and {@code expectNone} pass although messages are unfinished, or nobody polls. A message is
+     * unfinished if it was received and not deleted, awaits a push or its retry, or is visible or delayed in a queue or
+     * consumer group that has been polled or has a trigger.
      */
     public Events allowPending() {
         return with("allowPending", true);

@@ -220,9 +220,9 @@ public final class Polyqueue {
     }
 
     /**
-     * Waits for the application to become idle, then checks that no event matches; see {@link Events#exactly}. Unless
-     * {@link Events#allowPending} is set, it also fails if a message was sent and nobody in the account asks for
-     * messages in time, or if a message is still in flight after {@link Events#settle}.
+     * Waits for the application to finish its messages, then checks that no event matches. Unless
+     * {@link Events#allowPending} is set, it also fails if messages are still unfinished after {@link Events#settle}, or
+     * if nobody in the account asks for messages in time.
      */
     public void expectNone(Events events) {
         refuse("expectNone", events.parameters(), "atLeast", "exactly");
@@ -285,7 +285,8 @@ public final class Polyqueue {
 
     /**
      * Waits until the queue has no visible, delayed or in-flight messages. Once one of an OCI queue's consumer groups
-     * has been polled, it ignores those that never have been.
+     * has been polled, it ignores those that never have been. The test gets a {@linkplain #warnings warning} if no
+     * message ever reaches the queue, or if it does not check the queue's dead letters.
      */
     public void awaitIdle(String queue) {
         awaitIdle(queue, Map.of("wait", TestSettings.timeout()));

@@ -73,20 +73,22 @@ public final class Requests {
 
     /**
      * For {@code expect}: exactly this many requests. Once that many are seen, the check waits for the application to
-     * become idle, for at most {@link #settle}, and counts again.
+     * finish its messages, and counts again. It fails if any are still {@linkplain #allowPending unfinished} after
+     * {@link #settle}.
      */
     public Requests exactly(int count) {
         return with("exactly", count);
     }
 
-    /** How long {@link #exactly} waits for the application to become idle. The default is 3 seconds. */
+    /** How long {@link #exactly} waits for the application to finish its messages. The default is 3 seconds. */
     public Requests settle(Duration timeout) {
         return with("settle", timeout);
     }
 
     /**
-     * For {@code expectNone}: the application need not have finished its messages, as in a test of a producer. See
-     * {@link Polyqueue#expectNone(Events)}.
+     * Lets {@link #exactly} and {@code expectNone} pass although messages are unfinished, or nobody polls. A message is
+     * unfinished if it was received and not deleted, awaits a push or its retry, or is visible or delayed in a queue or
+     * consumer group that has been polled or has a trigger.
      */
     public Requests allowPending() {
         return with("allowPending", true);

@@ -4,6 +4,7 @@ import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
@@ -41,6 +42,7 @@ final class AccountLifecycle {
     private final ApiNames apis;
     private final Invoker invoker;
     private final FunctionDelivery topicInvocations;
+    private final RequestJournal journal;
     private final List<AccountState> states;
     private final Executor executor;
 
@@ -57,6 +59,7 @@ final class AccountLifecycle {
             ApiNames apis,
             Invoker invoker,
             FunctionDelivery topicInvocations,
+            RequestJournal journal,
             List<AccountState> states,
             Executor accountExecutor) {
         this.store = store;
@@ -70,6 +73,7 @@ final class AccountLifecycle {
         this.apis = apis;
         this.invoker = invoker;
         this.topicInvocations = topicInvocations;
+        this.journal = journal;
         this.states = states;
         this.executor = accountExecutor;
     }
@@ -78,6 +82,7 @@ final class AccountLifecycle {
     CompletableFuture<TestAccounts> create(String queueFile) {
         TestAccounts account =
                 new TestAccounts(Set.of(Long.toString(random.nextLong(FIRST_NUMBER, 10 * FIRST_NUMBER))));
+        journal.reset(account.names()); // earlier requests to the default account are not this test's
         return run(() -> {
                     try {
                         queues.declare(account, queueFile, true);

@@ -1,7 +1,6 @@
 package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.admin.testtools.fault.Duplicates;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
@@ -14,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +25,6 @@ public final class QuietAccounts {
 
     private static final Duration QUIET = Duration.ofMillis(200);
 
-    /** A consumer that has polled within this time is expected to come back for visible messages. */
-    private static final Duration POLLING = Duration.ofSeconds(1);
-
     private static final long PAUSE_MILLIS = 40;
 
     private final QueueService queues;
@@ -37,7 +32,7 @@ public final class QuietAccounts {
     private final Receivers receivers;
     private final Dispatcher pushes;
     private final Faults faults;
-    private final Duplicates duplicates;
+    private final UnfinishedWork unfinished;
     private final Executor executor;
     private final Executor delayedExecutor;
 
@@ -48,14 +43,14 @@ public final class QuietAccounts {
             Receivers receivers,
             Dispatcher pushes,
             Faults faults,
-            Duplicates duplicates,
+            UnfinishedWork unfinished,
             Executor accountExecutor) {
         this.queues = queues;
         this.messages = messages;
         this.receivers = receivers;
         this.pushes = pushes;
         this.faults = faults;
-        this.duplicates = duplicates;
+        this.unfinished = unfinished;
         this.executor = accountExecutor;
         this.delayedExecutor = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, accountExecutor);
     }
@@ -66,29 +61,24 @@ public final class QuietAccounts {
      */
     CompletableFuture<Long> awaitNothingInFlight(Set<String> accounts, Duration atMost) {
         long deadline = System.nanoTime() + atMost.toNanos();
-        return repeat(() -> count(accounts, messages::countInFlight), inFlight -> inFlight == 0 || isOver(deadline));
-    }
-
-    /** Counts the messages that have been received, and are neither deleted nor visible again. May block. */
-    public CompletableFuture<Long> countInFlight(Set<String> accounts) {
-        return sum(accounts, messages::countInFlight);
+        return repeat(() -> countInFlight(accounts), inFlight -> inFlight == 0 || isOver(deadline));
     }
 
     /** How a wait for quiet accounts has ended. */
     public enum Outcome {
         QUIET,
-        /** Work is left, but no message has been received for a while, for example because a handler has failed. */
+        /** Work is left, but no message has been received or finished for a while, for example because a handler has failed. */
         STALLED,
-        /** Messages were still being received when the time was up. */
+        /** Messages were still being received or finished when the time was up. */
         BUSY
     }
 
     /**
-     * Waits until the accounts have been quiet for 200 ms: nothing is in flight, and no polled consumer group has a
-     * visible message or a pending duplicate. Cancelling the future ends the wait.
+     * Waits until the accounts have been quiet for 200 ms: they have no {@link UnfinishedWork}, and no push or
+     * fault-delayed request is in progress. Cancelling the future ends the wait.
      *
-     * @param maxIdle gives up when no message has been received for this long
-     * @param atMost gives up after this time even if messages are still being received
+     * @param maxIdle gives up when no message has been received or finished for this long
+     * @param atMost gives up after this time even if messages are still being received or finished
      */
     public CompletableFuture<Outcome> awaitQuiet(Set<String> accounts, Duration maxIdle, Duration atMost) {
         QuietPeriod period = new QuietPeriod(accounts);
@@ -110,8 +100,9 @@ public final class QuietAccounts {
         private @Nullable Long since;
 
         private long deliveries;
+        private long lastWork;
 
-        /** When the wait began, or when a check last found that a message had been received. */
+        /** When the wait began, or when a check last found that a message had been received or finished. */
         private long busyAt = System.nanoTime();
 
         QuietPeriod(Set<String> accounts) {
@@ -121,13 +112,15 @@ public final class QuietAccounts {
 
         CompletableFuture<Boolean> isLongEnough() {
             long startedAt = System.nanoTime();
-            return count(accounts, QuietAccounts.this::work).thenApply(work -> {
+            long inProgress = countInProgress(accounts);
+            return unfinished.count(accounts).thenApply(work -> {
                 long before = deliveries; // a message can be received and deleted between two checks
                 deliveries = deliveries();
-                if (deliveries != before) {
+                if (deliveries != before || work < lastWork) {
                     busyAt = System.nanoTime();
                 }
-                if (work > 0) {
+                lastWork = work;
+                if (work + inProgress > 0) {
                     since = null;
                 } else if (since == null || deliveries != before) {
                     since = System.nanoTime();
@@ -141,32 +134,19 @@ public final class QuietAccounts {
         }
     }
 
-    private CompletableFuture<Long> work(Queue queue, ConsumerGroup consumerGroup) {
-        return receivers.isPolled(consumerGroup, POLLING)
-                ? messages.counts(queue, consumerGroup)
-                        .thenApply(counts -> counts.inFlight()
-                                + counts.visible()
-                                + duplicates.countDeletedByDuplicate(consumerGroup.id())
-                                + duplicates.countHeldBack(consumerGroup.id()))
-                : messages.countInFlight(queue, consumerGroup);
+    /** Counts the pushes and the fault-delayed requests that are in progress. */
+    private long countInProgress(Set<String> accounts) {
+        return accounts.stream().mapToLong(pushes::inProgress).sum() + faults.countDelayedRequests(accounts);
     }
 
-    /** Sums the pushes and delayed requests in progress and the given count for each consumer group. */
-    private CompletableFuture<Long> count(
-            Set<String> accounts, BiFunction<Queue, ConsumerGroup, CompletableFuture<Long>> count) {
-        long inProgress = accounts.stream().mapToLong(pushes::inProgress).sum() + faults.countDelayedRequests(accounts);
-        return sum(accounts, count).thenApply(sum -> sum + inProgress);
-    }
-
-    private CompletableFuture<Long> sum(
-            Set<String> accounts, BiFunction<Queue, ConsumerGroup, CompletableFuture<Long>> count) {
-        CompletableFuture<Long> total = CompletableFuture.completedFuture(0L);
+    private CompletableFuture<Long> countInFlight(Set<String> accounts) {
+        CompletableFuture<Long> total = CompletableFuture.completedFuture(countInProgress(accounts));
         for (String account : accounts) {
             for (Queue queue : queues.ofAccount(account)) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
                     // One query at a time, so that an account with many queues does not crowd out the others.
                     total = total.thenCompose(
-                            sum -> count.apply(queue, consumerGroup).thenApply(more -> sum + more));
+                            sum -> messages.countInFlight(queue, consumerGroup).thenApply(more -> sum + more));
                 }
             }
         }

@@ -6,15 +6,11 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.account.QuietAccounts;
 import dev.polyqueue.admin.testtools.account.QuietAccounts.Outcome;
-import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
-import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.account.UnfinishedWork;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
-import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.topic.TopicService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +33,8 @@ final class CountedWait {
     private final History history;
     private final RequestJournal journal;
     private final MappedQueues mapped;
-    private final QueueService queues;
-    private final TopicService topics;
+    private final UnfinishedWork work;
     private final MessageTexts texts;
-    private final Clocks clocks;
     private final Executor executor;
 
     CountedWait(
@@ -49,20 +43,16 @@ final class CountedWait {
             History history,
             RequestJournal journal,
             MappedQueues mapped,
-            QueueService queues,
-            TopicService topics,
+            UnfinishedWork work,
             MessageTexts texts,
-            Clocks clocks,
             Executor testToolsExecutor) {
         this.waits = waits;
         this.quiet = quiet;
         this.history = history;
         this.journal = journal;
         this.mapped = mapped;
-        this.queues = queues;
-        this.topics = topics;
+        this.work = work;
         this.texts = texts;
-        this.clocks = clocks;
         this.executor = testToolsExecutor;
     }
 
@@ -70,25 +60,25 @@ final class CountedWait {
      * Completes when the expected count is reached or the wait ends. An exact check that has reached its count then
      * also waits until the accounts are quiet, so that it does not pass merely because the application is slow.
      *
-     * @return the unfinished work that keeps a check for none from passing, if there is any
+     * @return what keeps an exact check from passing although its count is right, if anything does
      */
-    CompletableFuture<Optional<UnfinishedWork>> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
+    CompletableFuture<Optional<Objection>> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
         return waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
                 .thenCompose(enough -> {
                     if (!expected.isExact() || count.getAsInt() != expected.count()) {
                         return completedFuture(Optional.empty());
                     }
                     Settling settling = new Settling(accounts, expected, count);
-                    return expected.isNone() && !expected.allowsPending()
-                            ? settling.findUnfinishedWork()
-                            : settling.settle().thenApply(outcome -> Optional.empty());
+                    return expected.allowsPending()
+                            ? settling.settle().thenApply(outcome -> Optional.empty())
+                            : settling.findObjection();
                 });
     }
 
     /**
      * Completes when the accounts are quiet, or when the check's outcome can no longer change.
      *
-     * @param settle how long to wait after the last message was received
+     * @param settle how long to wait after the last message was received or finished
      * @param atMost the overall limit while messages keep being received
      */
     CompletableFuture<Outcome> settle(
@@ -123,11 +113,13 @@ final class CountedWait {
             return CountedWait.this.settle(accounts, expected.settle(), expected.patience(), this::hasFailed);
         }
 
-        CompletableFuture<Optional<UnfinishedWork>> findUnfinishedWork() {
+        CompletableFuture<Optional<Objection>> findObjection() {
+            if (!expected.isNone()) {
+                return findUnfinishedWork();
+            }
             // Read before settling: a consumer that starts at the end of it still needs time for its messages.
             boolean wasPolled = isPolled();
-            return settle().thenCompose(
-                            outcome -> wasPolled || !hasEvent(EventType.SENT) ? findStuck(outcome) : awaitConsumer());
+            return settle().thenCompose(outcome -> wasPolled || hasNothingToPoll() ? objectionAfter(outcome) : awaitConsumer());
         }
 
         /** Only the history knows of a mapping that has been removed. */
@@ -135,94 +127,66 @@ final class CountedWait {
             return journal.hasReceived(accounts) || !mapped.in(accounts).isEmpty() || hasEvent(EventType.RECEIVED);
         }
 
+        /** In an account that no client has used, the application may not even have started. */
+        private boolean hasNothingToPoll() {
+            return journal.isUsed(accounts) && !hasEvent(EventType.SENT);
+        }
+
         private boolean hasEvent(EventType type) {
             return history.sinceReset(accounts).stream().anyMatch(event -> event.type() == type);
         }
 
-        private CompletableFuture<Optional<UnfinishedWork>> awaitConsumer() {
+        private CompletableFuture<Optional<Objection>> awaitConsumer() {
             return waits.until(accounts, expected.patience(), () -> isPolled() || hasFailed())
                     .thenCompose(isPolled -> isPolled
-                            ? settle().thenCompose(this::findStuck)
-                            : completedFuture(Optional.of(UnfinishedWork.notPolled(
-                                    accounts, expected.patience(), texts.states(pending(copy -> true))))));
+                            ? findUnfinishedWork()
+                            : completedFuture(Optional.of(
+                                    Objection.notPolled(accounts, expected.patience(), pending(), texts))));
         }
 
-        private CompletableFuture<Optional<UnfinishedWork>> findStuck(Outcome outcome) {
-            CompletableFuture<Long> stuck =
-                    outcome == Outcome.STALLED ? quiet.countInFlight(accounts) : completedFuture(0L);
-            return stuck.thenComposeAsync(
-                    inFlight -> inFlight > 0
-                            ? completedFuture(stillInFlight(inFlight, pending(this::isInFlight)))
-                            : awaitEnd(pending(copy -> isUnfinished(copy, outcome)), outcome),
-                    executor);
+        private CompletableFuture<Optional<Objection>> findUnfinishedWork() {
+            return settle().thenCompose(this::objectionAfter);
         }
 
-        private boolean isUnfinished(MessageCopy copy, Outcome outcome) {
-            if (copy.source() instanceof InTopic in) {
-                return (outcome != Outcome.QUIET || copy.last().type() == EventType.PUSH_FAILED) && stillExists(in);
-            }
-            // A message that is visible again counts too: its consumer may have crashed.
-            return copy.receives() > 0 && copy.source() instanceof InQueue in && stillExists(in);
+        private CompletableFuture<Optional<Objection>> objectionAfter(Outcome outcome) {
+            return switch (outcome) {
+                case QUIET -> completedFuture(Optional.empty());
+                case STALLED ->
+                    work.count(accounts)
+                            .thenApplyAsync(
+                                    left -> left == 0 ? Optional.empty() : unfinished(left, work.list(accounts)),
+                                    executor);
+                case BUSY -> awaitEnd(work.list(accounts));
+            };
         }
 
-        /** The messages of a deleted queue or consumer group end without an event. */
-        private boolean stillExists(InQueue source) {
-            return queues.find(source.queue().key())
-                    .filter(queue -> source.consumerGroups().stream()
-                            .anyMatch(group -> queue.consumerGroup(group.id()).isPresent()))
-                    .isPresent();
-        }
-
-        /** The pushes of a deleted subscription end without an event. */
-        private boolean stillExists(InTopic source) {
-            return topics.findCached(source.topic().key())
-                    .flatMap(topic ->
-                            topic.subscription(source.subscriptions().get(0).id()))
-                    .isPresent();
-        }
-
-        /**
-         * Gives messages the settling time to be finished. In a busy account some message or push is always in
-         * flight for a moment, and a failed push may soon be retried.
-         */
-        private CompletableFuture<Optional<UnfinishedWork>> awaitEnd(List<MessageCopy> copies, Outcome outcome) {
+        /** An account with steady traffic is never quiet, so only the messages that are unfinished now must end. */
+        private CompletableFuture<Optional<Objection>> awaitEnd(List<MessageCopy> copies) {
+            Set<Object> keys = copies.stream().map(Settling::key).collect(Collectors.toSet());
+            Predicate<MessageCopy> isAwaited = copy -> keys.contains(key(copy));
             return waits.until(
                             accounts,
                             expected.settle(),
-                            () -> stillPending(copies).isEmpty() || hasFailed())
-                    .thenCompose(hasEnded -> {
-                        List<MessageCopy> left = stillPending(copies);
-                        if (!left.isEmpty()) {
-                            return completedFuture(stillInFlight(left.size(), left));
-                        }
-                        // What has just ended may have given work to a consumer further on.
-                        return copies.isEmpty() || outcome == Outcome.BUSY
-                                ? completedFuture(Optional.<UnfinishedWork>empty())
-                                : settle().thenApply(again -> Optional.<UnfinishedWork>empty());
+                            () -> pending().stream().noneMatch(isAwaited) || hasFailed())
+                    .thenApply(hasEnded -> {
+                        List<MessageCopy> left =
+                                work.list(accounts).stream().filter(isAwaited).toList();
+                        return left.isEmpty() ? Optional.empty() : unfinished(left.size(), left);
                     });
         }
 
-        private Optional<UnfinishedWork> stillInFlight(long number, List<MessageCopy> copies) {
-            return Optional.of(UnfinishedWork.inFlight(number, expected.settle(), texts.states(copies)));
+        private Optional<Objection> unfinished(long number, List<MessageCopy> known) {
+            return Optional.of(Objection.unfinished(number, expected.settle(), known, texts));
         }
 
-        private List<MessageCopy> pending(Predicate<MessageCopy> test) {
+        private List<MessageCopy> pending() {
             return MessageCopy.of(history.sinceReset(accounts)).stream()
-                    .filter(copy -> copy.isPending() && test.test(copy))
+                    .filter(MessageCopy::isPending)
                     .toList();
-        }
-
-        private List<MessageCopy> stillPending(List<MessageCopy> copies) {
-            Set<Object> keys = copies.stream().map(Settling::key).collect(Collectors.toSet());
-            return keys.isEmpty() ? List.of() : pending(copy -> keys.contains(key(copy)));
         }
 
         private static Object key(MessageCopy copy) {
             return List.of(copy.source().identity(), copy.arrival());
-        }
-
-        private boolean isInFlight(MessageCopy copy) {
-            return copy.isInFlight(clocks.now(copy.source().account()));
         }
     }
 }

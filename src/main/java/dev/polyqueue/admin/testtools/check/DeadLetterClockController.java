@@ -34,10 +34,12 @@ class DeadLetterClockController {
 
     private final DeadLetterClock clock;
     private final SourceNames names;
+    private final IdleWarnings idleWarnings;
 
-    DeadLetterClockController(DeadLetterClock clock, SourceNames names) {
+    DeadLetterClockController(DeadLetterClock clock, SourceNames names, IdleWarnings idleWarnings) {
         this.clock = clock;
         this.names = names;
+        this.idleWarnings = idleWarnings;
     }
 
     /**
@@ -96,6 +98,9 @@ class DeadLetterClockController {
                         SourceFilter.ofQueue(request.queue, request.consumerGroup, null),
                         Durations.wait(Objects.requireNonNullElse(request.maxWait, "10s")),
                         Durations.wait("processingTime", Objects.requireNonNullElse(request.processingTime, "1500ms")))
-                .thenApply(dead -> new DeadLettered(dead.receives(), EventView.of(dead.last(), names)));
+                .thenApply(dead -> {
+                    idleWarnings.checkedDeadLetter(dead.last());
+                    return new DeadLettered(dead.receives(), EventView.of(dead.last(), names));
+                });
     }
 }

@@ -60,9 +60,9 @@ class EventChecks {
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
         return check.findSources()
                 .thenCompose(sources -> countedWait.await(accounts, expected, check::count))
-                .thenCompose(unfinished -> !expected.isExact() && check.hasEnough()
+                .thenCompose(objection -> !expected.isExact() && check.hasEnough()
                         ? CompletableFuture.completedFuture(check.result())
-                        : check.findSources().thenCompose(sources -> check.conclude(sources, unfinished)));
+                        : check.findSources().thenCompose(sources -> check.conclude(sources, objection)));
     }
 
     private final class Check {
@@ -121,15 +121,15 @@ class EventChecks {
             return new Found(List.copyOf(selected), cursor.position());
         }
 
-        synchronized CompletableFuture<Found> conclude(List<EventSource> sources, Optional<UnfinishedWork> unfinished) {
+        synchronized CompletableFuture<Found> conclude(List<EventSource> sources, Optional<Objection> objection) {
             count();
             return sources.isEmpty() && !sourceHasEvents
                     ? finder.require(accounts, filter.sources(), expected.count() > 0 ? 408 : 409)
-                            .thenApply(found -> verdict(found, unfinished))
-                    : CompletableFuture.completedFuture(verdict(sources, unfinished));
+                            .thenApply(found -> verdict(found, objection))
+                    : CompletableFuture.completedFuture(verdict(sources, objection));
         }
 
-        private synchronized Found verdict(List<EventSource> sources, Optional<UnfinishedWork> unfinished) {
+        private synchronized Found verdict(List<EventSource> sources, Optional<Objection> objection) {
             boolean isCheck = expected.isExact() || expected.count() > 0;
             if (isCheck && selected.isEmpty() && filter.selectsOnly(EventType.DEAD_LETTERED)) {
                 checkDeadLetterQueue(sources);
@@ -145,19 +145,19 @@ class EventChecks {
                 String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;
                 throw CheckFailedException.conflict("HistoryIncomplete", text, accounts);
             }
+            String claim = expected.claim(filter.noun(), filter.criteria());
             if (expected.isNone()) {
-                String finding = "there is no " + filter.noun() + filter.criteria();
-                wrongAccount.refuse(accounts, finding);
-                refuseNearMiss(finding);
-                unfinished.ifPresent(work -> work.refuse(accounts, finding));
+                wrongAccount.refuse(accounts, claim);
+                refuseNearMiss(claim);
             }
+            objection.ifPresent(reason -> reason.refuse(accounts, claim));
             return result();
         }
 
         /** A check for no message with the ID 42 must not pass merely because the message has the ID "42". */
-        private void refuseNearMiss(String finding) {
+        private void refuseNearMiss(String claim) {
             cursor.all().stream().filter(filter::missesOnlyInForm).findFirst().ifPresent(event -> {
-                String text = "Cannot confirm that " + finding + ", because a message differs only in form:"
+                String text = "Cannot confirm that " + claim + ", because a message differs only in form:"
                         + texts.nearMiss(event, filter.differences(event));
                 throw CheckFailedException.conflict("NearMiss", text, accounts);
             });

@@ -181,6 +181,10 @@ final class EventFilter {
         return types.isEmpty() || types.contains(event.type());
     }
 
+    boolean namesType(EventType type) {
+        return types.contains(type);
+    }
+
     boolean selectsOnly(EventType type) {
         return types.equals(Set.of(type));
     }

@@ -43,14 +43,16 @@ class EventsController {
     private final EventChecks checks;
     private final SourceFinder finder;
     private final SourceNames names;
+    private final IdleWarnings idleWarnings;
     private final Executor executor;
 
     EventsController(
-            History history, EventChecks checks, SourceFinder finder, SourceNames names, Executor testToolsExecutor) {
+            History history, EventChecks checks, SourceFinder finder, SourceNames names, IdleWarnings idleWarnings, Executor testToolsExecutor) {
         this.history = history;
         this.checks = checks;
         this.finder = finder;
         this.names = names;
+        this.idleWarnings = idleWarnings;
         this.executor = testToolsExecutor;
     }
 
@@ -81,11 +83,12 @@ class EventsController {
      * @param atLeast the minimum number of events; 1 if only {@code wait} is given
      * @param exactly the exact number of events; 0 for none
      * @param wait the longest time to wait for that many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
-     * @param settle how long {@code exactly} waits for the account to become quiet. The time restarts whenever a
-     *     message is received, for at most another {@code wait}
-     * @param allowPending lets {@code exactly=0} pass although the application has not finished its messages, as in a
-     *     test of a producer. Otherwise it fails if a message was sent and nobody in the account has asked for messages
-     *     by the end of {@code wait}, or if a message is still in flight after {@code settle}
+     * @param settle how long {@code exactly} waits for unfinished messages. The time restarts whenever a message is
+     *     received or finished, for at most another {@code wait}
+     * @param allowPending lets {@code exactly} pass although messages are unfinished. A message is unfinished if it was
+     *     received and not deleted, awaits a push or its retry, or is visible or delayed in a queue or consumer group
+     *     that has been polled or has a trigger. Also lets {@code exactly=0} pass although nobody in the account has
+     *     asked for messages by the end of {@code wait}, as in a test of a producer
      */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @ApiResponse(
@@ -101,7 +104,7 @@ class EventsController {
                             schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "409",
-            description = "More events than expected, or the check could not have failed",
+            description = "More events than expected, messages are unfinished, or the check could not have failed",
             content =
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
@@ -119,7 +122,11 @@ class EventsController {
         ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
         CompletableFuture<EventChecks.Found> check = finder.readFilter(
                         expected.maxWait(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS))
-                .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected));
+                .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected)
+                        .thenApply(found -> {
+                            idleWarnings.checked(filter, found.events());
+                            return found;
+                        }));
         return Deadlines.after(expected.allWaits(), check)
                 .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
     }

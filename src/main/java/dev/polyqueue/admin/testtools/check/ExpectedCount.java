@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isExact whether a higher count also fails
  * @param maxWait how long to wait for the count
- * @param settle how long an exact check then waits for the account to become quiet, counted from the last receive
- * @param allowsPending whether a check for none may pass although the application has not finished its messages
+ * @param settle how long an exact check then waits for the account to become quiet, counted from its last progress
+ * @param allowsPending whether an exact check may pass although the application has not finished its messages
  */
 record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration settle, boolean allowsPending) {
 
@@ -21,7 +21,7 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     static final String SETTLE = "3s";
 
     /** How many waits {@link CountedWait} may chain after the count is reached. None is longer than the patience. */
-    private static final int MAX_SETTLING_STEPS = 5;
+    private static final int MAX_SETTLING_STEPS = 4;
 
     /** The message of the constraint on the parameter {@code atLeast}. */
     static final String AT_LEAST_ONE = "must be at least 1, or the check cannot fail. For none, use exactly=0";
@@ -41,8 +41,8 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
         if (atLeast != null && exactly != null) {
             throw new InvalidRequestException("Give either atLeast or exactly, not both");
         }
-        if (allowPending && (exactly == null || exactly != 0)) {
-            throw new InvalidRequestException("allowPending has an effect only in a check for none, with exactly=0");
+        if (allowPending && exactly == null) {
+            throw new InvalidRequestException("allowPending has no effect without exactly");
         }
         Duration maxWait = Durations.wait(wait);
         int count = exactly != null ? exactly : atLeast != null ? atLeast : maxWait.isZero() ? 0 : 1;
@@ -66,6 +66,15 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     /** Whether it expects that nothing has happened. */
     boolean isNone() {
         return isExact && count == 0;
+    }
+
+    /**
+     * What an exact check claims, such as "there are exactly 2 sent events in orders". The parameters are those of
+     * {@link #notMet}.
+     */
+    String claim(String noun, String criteria) {
+        return (count > 1 ? "there are " : "there is ")
+                + (count == 0 ? "no " + noun : "exactly " + FailureTexts.count(count, noun)) + criteria;
     }
 
     /**

@@ -5,11 +5,11 @@ import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.account.UnfinishedWork;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
-import dev.polyqueue.admin.testtools.history.PollHistory;
 import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
@@ -51,7 +51,8 @@ class IdleController {
     private final WrongAccountDetector wrongAccount;
     private final MessageTexts texts;
     private final Reports reports;
-    private final PollHistory polls;
+    private final UnfinishedWork work;
+    private final IdleWarnings idleWarnings;
     private final SourceNames names;
     private final AccountWarnings warnings;
 
@@ -63,7 +64,8 @@ class IdleController {
             WrongAccountDetector wrongAccount,
             MessageTexts texts,
             Reports reports,
-            PollHistory polls,
+            UnfinishedWork work,
+            IdleWarnings idleWarnings,
             SourceNames names,
             AccountWarnings warnings) {
         this.messages = messages;
@@ -73,7 +75,8 @@ class IdleController {
         this.wrongAccount = wrongAccount;
         this.texts = texts;
         this.reports = reports;
-        this.polls = polls;
+        this.work = work;
+        this.idleWarnings = idleWarnings;
         this.names = names;
         this.warnings = warnings;
     }
@@ -112,7 +115,8 @@ class IdleController {
      * Waits until the consumers of a queue are done. Responds when no message of the queue is visible, delayed or in
      * flight. Dead letters do not count. Once one of the queue's consumer groups has been polled, groups that never
      * have been do not count either. If such a group has messages and is not the primary one, the account gets a
-     * warning.
+     * warning. It also gets one if no message reaches the queue during the test, or if the queue has dead letters that
+     * no check looks at.
      *
      * @param name name of the queue, as for events
      * @param consumerGroup the only consumer group that counts, whether or not it has been polled
@@ -163,6 +167,8 @@ class IdleController {
                     Count count = Objects.requireNonNull(latest.get());
                     if (isIdle) {
                         wrongAccount.refuse(owners, name + " is idle");
+                        idleWarnings.awaited(Stream.<EventSource>concat(count.counted.stream(), count.ignored.stream())
+                                .toList());
                         return warnOfMessages(count.ignored).thenApply(warned -> ResponseEntity.ok(count.left));
                     }
                     String text = "Expected no message to be left" + filter + FailureTexts.within(maxWait)
@@ -180,11 +186,11 @@ class IdleController {
     private CompletableFuture<Count> count(List<EventSource> sources) {
         List<InQueue> groups = sources.stream().map(InQueue.class::cast).toList();
         Set<Long> polledQueues = groups.stream()
-                .filter(polls::hasBeenPolled)
+                .filter(work::hasConsumer)
                 .map(group -> group.queue().id())
                 .collect(Collectors.toSet());
         List<InQueue> ignored = groups.stream()
-                .filter(group -> polledQueues.contains(group.queue().id()) && !polls.hasBeenPolled(group))
+                .filter(group -> polledQueues.contains(group.queue().id()) && !work.hasConsumer(group))
                 .toList();
         List<EventSource> counted =
                 sources.stream().filter(source -> !ignored.contains(source)).toList();

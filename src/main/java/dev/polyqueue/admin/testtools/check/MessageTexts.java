@@ -81,6 +81,9 @@ final class MessageTexts {
 
     private String wentNowhere(MessageEvent event) {
         String name = names.name(event.source());
+        if (event.type() == EventType.DROPPED && event.detail() != null) { // by a trigger
+            return "was dropped from " + name + ", because " + event.detail();
+        }
         return (event.type() == EventType.DROPPED
                         ? "was dropped, because no consumer group of " + name + " selects it"
                         : "went to no subscription of topic " + name)
@@ -121,15 +124,11 @@ final class MessageTexts {
     }
 
     private Object groupingKey(MessageCopy copy) {
-        // A message that a filter has deleted must not share a line with one that was processed.
-        boolean isFiltered =
-                copy.last().type() == EventType.DELETED && copy.last().detail() != null;
         return List.of(
                 copy.source().identity(),
                 copy.last().type(),
                 copy.receives(),
                 isHidden(copy),
-                isFiltered,
                 batchingWindow(copy),
                 failure(copy));
     }
@@ -207,7 +206,7 @@ final class MessageTexts {
             case DEAD_LETTERED ->
                 (copy.receives() == 0 ? "was" : received + ", never deleted, and") + " dead-lettered from " + where;
             case REDRIVEN -> "was moved out of " + where + " by a redrive";
-            case DELETED -> receivedAnd + "deleted from " + where + reason;
+            case DELETED -> receivedAnd + "deleted from " + where;
             case EXPIRED -> "has expired in " + where;
             case PURGED -> "was purged from " + where;
             case PUBLISHED ->

@@ -69,10 +69,10 @@ class RequestChecks {
         checkFault(accounts, filter);
         return countedWait
                 .await(accounts, expected, new Counter(accounts, after, filter))
-                .thenCompose(unfinished -> checkSource(accounts, filter, expected)
+                .thenCompose(objection -> checkSource(accounts, filter, expected)
                         .thenApplyAsync(
                                 known -> verdict(
-                                        accounts, journal.select(accounts, after), filter, expected, unfinished),
+                                        accounts, journal.select(accounts, after), filter, expected, objection),
                                 executor));
     }
 
@@ -168,7 +168,7 @@ class RequestChecks {
             Selection all,
             RequestFilter filter,
             ExpectedCount expected,
-            Optional<UnfinishedWork> unfinished) {
+            Optional<Objection> objection) {
         List<RequestView> selected = selected(all, filter);
         int count = count(selected);
         if (!expected.isMetBy(count)) {
@@ -186,11 +186,11 @@ class RequestChecks {
             String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;
             throw CheckFailedException.conflict("HistoryIncomplete", text, accounts);
         }
+        String claim = expected.claim(filter.noun(), filter.criteria());
         if (expected.isNone()) {
-            String finding = "there is no " + filter.noun() + filter.criteria();
-            wrongAccount.refuse(accounts, finding);
-            unfinished.ifPresent(work -> work.refuse(accounts, finding));
+            wrongAccount.refuse(accounts, claim);
         }
+        objection.ifPresent(reason -> reason.refuse(accounts, claim));
         return new Selection(selected, all.cursor(), all.incomplete());
     }
 

@@ -60,11 +60,12 @@ class RequestsController {
      * @param atLeast the minimum number of requests; 1 if only {@code wait} is given
      * @param exactly the exact number of requests; 0 for none
      * @param wait the longest time to wait for that many, such as {@code 5s} or {@code 200ms}, up to 10 minutes
-     * @param settle how long {@code exactly} waits for the account to become quiet. The time restarts whenever a
-     *     message is received, for at most another {@code wait}
-     * @param allowPending lets {@code exactly=0} pass although the application has not finished its messages, as in a
-     *     test of a producer. Otherwise it fails if a message was sent and nobody in the account has asked for messages
-     *     by the end of {@code wait}, or if a message is still in flight after {@code settle}
+     * @param settle how long {@code exactly} waits for unfinished messages. The time restarts whenever a message is
+     *     received or finished, for at most another {@code wait}
+     * @param allowPending lets {@code exactly} pass although messages are unfinished. A message is unfinished if it was
+     *     received and not deleted, awaits a push or its retry, or is visible or delayed in a queue or consumer group
+     *     that has been polled or has a trigger. Also lets {@code exactly=0} pass although nobody in the account has
+     *     asked for messages by the end of {@code wait}, as in a test of a producer
      */
     @GetMapping
     @ApiResponse(
@@ -80,7 +81,7 @@ class RequestsController {
                             schema = @Schema(implementation = Problem.class)))
     @ApiResponse(
             responseCode = "409",
-            description = "More requests than expected, or the check could not have failed",
+            description = "More requests than expected, messages are unfinished, or the check could not have failed",
             content =
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the messages that no consumer group or subscription got. It reads the history on demand, so that no sender
+ * Finds the messages that no consumer group, function or subscription got. It reads the history on demand, so that no sender
  * waits while a filter is explained.
  */
 @Component

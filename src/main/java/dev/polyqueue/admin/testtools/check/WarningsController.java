@@ -20,11 +20,13 @@ class WarningsController {
 
     private final AccountWarnings warnings;
     private final UnmatchedMessages unmatched;
+    private final IdleWarnings idle;
     private final MessageTexts texts;
 
-    WarningsController(AccountWarnings warnings, UnmatchedMessages unmatched, MessageTexts texts) {
+    WarningsController(AccountWarnings warnings, UnmatchedMessages unmatched, IdleWarnings idle, MessageTexts texts) {
         this.warnings = warnings;
         this.unmatched = unmatched;
+        this.idle = idle;
         this.texts = texts;
     }
 
@@ -33,16 +35,19 @@ class WarningsController {
 
     /**
      * Lists the warnings about an account. They concern what has happened since the last reset, such as a delivery that
-     * AWS would refuse. Each is listed once. Messages that no consumer group or subscription got come first, with one
-     * example for each of up to ten queues and topics. After ten other warnings, a last line says that there are more.
+     * AWS would refuse. Each is listed once. Messages that no consumer group, function or subscription got come first,
+     * with one example for each of up to ten queues and topics. Then come up to ten about queues that were awaited as
+     * idle, but had no messages, or dead letters that no check has looked at. After ten other warnings, a last line says
+     * that there are more.
      */
     @GetMapping
     WarningList listWarnings(TestAccounts accounts) {
-        // Not stored, because a later message may become its queue's example
-        Stream<String> lost = unmatched.examples(accounts.names()).stream()
-                .map(texts::unmatched)
+        // Not stored, because what the test does later may change them
+        Stream<String> current = Stream.concat(
+                        unmatched.examples(accounts.names()).stream().map(texts::unmatched),
+                        idle.of(accounts.names()).stream())
                 .map(AccountWarnings::line);
         return new WarningList(
-                Stream.concat(lost, warnings.of(accounts.names()).stream()).toList());
+                Stream.concat(current, warnings.of(accounts.names()).stream()).toList());
     }
 }

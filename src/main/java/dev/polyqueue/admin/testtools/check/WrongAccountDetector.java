@@ -79,20 +79,15 @@ final class WrongAccountDetector {
         if (journal.hasReceived(accounts) || !mapped.in(accounts).isEmpty()) {
             return Optional.empty();
         }
-        String own = FailureTexts.accounts(accounts);
         Optional<String> other = defaultAccountInUse(accounts);
-        boolean isUsed = journal.isUsed(accounts);
         if (other.isEmpty()) {
-            return isUsed
-                    ? refusedReceives(accounts)
-                            .or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral))
-                    : Optional.of("No client has ever used " + own
-                            + ": the application has not started, or has another endpoint or other credentials.");
+            return refusedReceives(accounts)
+                            .or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral));
         }
         return Optional.of("The application seems to use the default account " + other.get()
                 + ", where queues or topics of the same names are in use. No client has ever "
-                + (isUsed ? "received in " : "used ")
-                + own + ". " + REMEDY);
+                + (journal.isUsed(accounts) ? "received in " : "used ")
+                + FailureTexts.accounts(accounts) + ". " + REMEDY);
     }
 
     /** Returns the {@link #evidence}, or else a weaker sign of the same problem. */
@@ -100,7 +95,16 @@ final class WrongAccountDetector {
         return evidence(accounts)
                 .or(() -> journal.hasReceived(accounts)
                         ? Optional.empty()
-                        : refusedInDefaultAccount(accounts).or(() -> functionInDefaultAccount(accounts)));
+                        : refusedInDefaultAccount(accounts).or(() -> functionInDefaultAccount(accounts)))
+                .or(() -> neverUsed(accounts));
+    }
+
+    /** This is no evidence, because a producer may rightly send nothing. */
+    private Optional<String> neverUsed(Set<String> accounts) {
+        return journal.isUsed(accounts) || !mapped.in(accounts).isEmpty()
+                ? Optional.empty()
+                : Optional.of("No client has ever used " + FailureTexts.accounts(accounts)
+                        + ". The application may not have started, or may have another endpoint or other credentials.");
     }
 
     /** A function gets its events whatever its credentials are, so only its own requests go astray. */
@@ -160,7 +164,7 @@ final class WrongAccountDetector {
                 .findFirst();
     }
 
-    /** The journal's position at the last reset, or else the number of the accounts' first request. */
+    /** The journal's position when the accounts were created or last reset, or else the number of their first request. */
     private long startOfTest(Set<String> accounts) {
         long reset = journal.mark(accounts);
         return reset > 0

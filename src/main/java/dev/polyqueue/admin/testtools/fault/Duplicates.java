@@ -107,13 +107,6 @@ public final class Duplicates implements AccountState {
                 .count();
     }
 
-    /** Counts the duplicates that their fault's delay still holds back. */
-    public long countHeldBack(int consumerGroupId) {
-        return waiting.stream()
-                .filter(each -> each.isIn(consumerGroupId, null) && !each.isReady() && !each.fault.isOver())
-                .count();
-    }
-
     /** Waiting duplicates need no reset, because they end with their faults. */
     @Override
     public synchronized void reset(Set<String> accounts) {

@@ -51,8 +51,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     /** The queues used since the server started, by ID. */
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
-    /** Why a mapping is about to delete a message, by the identity of the receipt that it will use. */
-    private final Map<Receipt, String> deletionReasons =
+    /** Why a mapping is about to delete a message without an invocation, by the identity of the receipt that it will use. */
+    private final Map<Receipt, String> dropReasons =
             Caffeine.newBuilder().weakKeys().<Receipt, String>build().asMap();
 
     EventRecorder(History history, Clocks clocks) {
@@ -117,8 +117,11 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         List<LoggedEvent> events = new ArrayList<>(results.size());
         for (int i = 0; i < results.size(); i++) {
             if (results.get(i).outcome() == Settled.Outcome.DONE) {
-                String reason = deletionReasons.isEmpty() ? null : deletionReasons.remove(receipts.get(i));
-                events.add(settled(EventType.DELETED, now, queue, receipts.get(i), 0, reason == null ? "" : reason));
+                String reason = dropReasons.isEmpty() ? null : dropReasons.remove(receipts.get(i));
+                events.add(
+                        reason == null
+                                ? settled(EventType.DELETED, now, queue, receipts.get(i), 0, "")
+                                : settled(EventType.DROPPED, now, queue, receipts.get(i), 0, reason));
             }
         }
         add(queue, events);
@@ -142,7 +145,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     @Override
     public void filtered(EventSourceMapping mapping, Queue queue, List<Receipt> receipts) {
         String reason = "no filter of the function " + mapping.function().name() + " matches it";
-        receipts.forEach(receipt -> deletionReasons.put(receipt, reason));
+        receipts.forEach(receipt -> dropReasons.put(receipt, reason));
     }
 
     /** Leaves out the time when the messages return, which the handler may have changed. */

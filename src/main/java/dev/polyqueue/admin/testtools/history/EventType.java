@@ -8,7 +8,7 @@ public enum EventType {
      * Dropped as a duplicate, because its deduplication ID was already used. The event refers to the original message.
      */
     DEDUPLICATED("deduplicated"),
-    /** Accepted, but given to no consumer group because no filter selected it. */
+    /** Accepted, but discarded because no filter selected it: neither a consumer group's nor a trigger's. */
     DROPPED("dropped"),
     RECEIVED("received"),
     /** Its visibility timeout was changed to a value above zero. */

@@ -48,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  *     in {@code deadLettered}
  * @param attempt the number of this push attempt, starting at 1
  * @param reason why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most
- *     ten of them), why no consumer group got a {@code dropped} message, why enabled groups skipped a {@code sent} one,
- *     or why a message was deleted without an invocation
+ *     ten of them), why no consumer group or function got a {@code dropped} message, or why enabled groups skipped a
+ *     {@code sent} one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EventView(

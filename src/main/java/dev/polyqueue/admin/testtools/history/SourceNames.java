@@ -65,7 +65,7 @@ public final class SourceNames {
     }
 
     /** The name of the source's dead-letter queue, which it must have. */
-    String deadLetterQueue(InQueue source) {
+    public String deadLetterQueue(InQueue source) {
         Redrive redrive = source.queue().settings().redrive();
         String other = redrive == null ? null : redrive.deadLetterQueue();
         return other != null ? other : name(source) + DEAD_LETTERS;
@@ -228,7 +228,7 @@ public final class SourceNames {
                 case DROPPED ->
                     skip(event, group -> true)
                             .map(skip -> whySkipped(skip, true))
-                            .orElse(null);
+                            .orElse(event.detail());
                 case SKIPPED -> whySkipped(event, false);
                 case RECEIVED -> null;
                 default -> event.detail();

@@ -224,7 +224,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         return new Selection(log.after(numbers), history.lastNumber(), incomplete);
     }
 
-    /** The journal's position at the accounts' last reset, the earliest if they differ; 0 if there was no reset. */
+    /** The journal's position at the accounts' creation or last reset, the earliest if they differ; 0 if unknown. */
     public synchronized long mark(Set<String> accounts) {
         return accounts.stream().mapToLong(log::mark).min().orElse(0);
     }

@@ -58,6 +58,11 @@ final class Intake {
         public boolean isConnected() {
             return wantsMessages.getAsBoolean();
         }
+
+        @Override
+        public boolean isInternal() {
+            return true;
+        }
     }
 
     private final MessageService messages;

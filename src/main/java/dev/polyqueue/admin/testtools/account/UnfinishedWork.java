@@ -1,0 +1,149 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.fault.Duplicates;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.admin.testtools.history.PollHistory;
+import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
+import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.engine.topic.WaitingPushes;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/**
+ * Defines the work that an application still has to do, which exact checks wait for and object to. A message is
+ * unfinished if it is in a consumer group that {@linkplain #hasConsumer has a consumer}, be it visible, delayed or in
+ * flight, or if it awaits a push or its retry.
+ */
+@Component
+@ConditionalOnTestTools
+public final class UnfinishedWork {
+
+    private static final int MAX_TOPICS = 10_000;
+
+    private final QueueService queues;
+    private final TopicService topics;
+    private final MessageService messages;
+    private final PollHistory polls;
+    private final Pollers triggers;
+    private final Duplicates duplicates;
+    private final History history;
+
+    UnfinishedWork(
+            QueueService queues,
+            TopicService topics,
+            MessageService messages,
+            PollHistory polls,
+            Pollers triggers,
+            Duplicates duplicates,
+            History history) {
+        this.queues = queues;
+        this.topics = topics;
+        this.messages = messages;
+        this.polls = polls;
+        this.triggers = triggers;
+        this.duplicates = duplicates;
+        this.history = history;
+    }
+
+    /** Whether the consumer group has ever been polled, or has an enabled trigger. */
+    public boolean hasConsumer(InQueue group) {
+        return polls.hasBeenPolled(group)
+                || triggers.active(group.account()).stream()
+                        .anyMatch(active ->
+                                active.mapping().queue().equals(group.queue().key()));
+    }
+
+    /** Counts the unfinished messages in the database, and the duplicates that faults have made. May block. */
+    public CompletableFuture<Long> count(Set<String> accounts) {
+        CompletableFuture<Long> total = CompletableFuture.completedFuture(0L);
+        for (EventSource source : sources(accounts)) {
+            // One query at a time, so that an account with many queues does not crowd out the others.
+            total = total.thenCompose(sum -> count(source).thenApply(more -> sum + more));
+        }
+        return total;
+    }
+
+    /** Lists the unfinished messages that this server's history knows. May block. */
+    public List<MessageCopy> list(Set<String> accounts) {
+        Set<Object> awaited = sources(accounts).stream()
+                .filter(source -> !(source instanceof InQueue group) || hasConsumer(group))
+                .flatMap(source -> source.split().stream())
+                .map(EventSource::identity)
+                .collect(Collectors.toSet());
+        return MessageCopy.of(history.sinceReset(accounts)).stream()
+                .filter(copy ->
+                        copy.isPending() && awaited.contains(copy.source().identity()))
+                .toList();
+    }
+
+    /** Each consumer group, and each topic with the subscriptions that get messages. */
+    private List<EventSource> sources(Set<String> accounts) {
+        Stream<EventSource> groups = accounts.stream()
+                .flatMap(account -> queues.ofAccount(account).stream())
+                .flatMap(queue -> queue.allConsumerGroups().stream().map(group -> new InQueue(queue, group)));
+        return Stream.concat(
+                        groups, topics.search(accounts, "", MAX_TOPICS).stream().map(UnfinishedWork::confirmed))
+                .toList();
+    }
+
+    /** What awaits a push to any other subscription is a confirmation, not a message. */
+    private static InTopic confirmed(Topic topic) {
+        return new InTopic(
+                topic,
+                topic.subscriptions().stream()
+                        .filter(each -> topic.key().provider() != Provider.AWS
+                                || SubscriptionAttributes.of(each).status() == SubscriptionStatus.CONFIRMED)
+                        .toList());
+    }
+
+    private CompletableFuture<Long> count(EventSource source) {
+        return source instanceof InQueue group ? countMessages(group) : countPushes((InTopic) source);
+    }
+
+    private CompletableFuture<Long> countMessages(InQueue source) {
+        Queue queue = source.queue();
+        ConsumerGroup group = source.consumerGroups().get(0);
+        if (!hasConsumer(source)) {
+            return messages.countInFlight(queue, group); // its consumer may use another server
+        }
+        return messages.counts(queue, group)
+                .thenCompose(counts -> counts.visible() == 0
+                        ? CompletableFuture.completedFuture(counts)
+                        : countWithoutDueDeadLetters(queue, group))
+                .thenApply(counts -> counts.visible()
+                        + counts.delayed()
+                        + counts.inFlight()
+                        + duplicates.countDeletedByDuplicate(group.id()));
+    }
+
+    /** OCI and MNS clients would already find those in the dead-letter queue, but the engine moves them lazily. */
+    private CompletableFuture<MessageCounts> countWithoutDueDeadLetters(Queue queue, ConsumerGroup group) {
+        return messages.deadLetterExhausted(queue, group).thenCompose(moved -> messages.counts(queue, group));
+    }
+
+    private CompletableFuture<Long> countPushes(InTopic source) {
+        return topics.waiting(source.topic()).thenApply(all -> all.stream()
+                .filter(pushes ->
+                        source.subscriptions().stream().anyMatch(each -> each.id() == pushes.subscriptionId()))
+                .mapToLong(WaitingPushes::messages)
+                .sum());
+    }
+}

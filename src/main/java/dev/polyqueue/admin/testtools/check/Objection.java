@@ -1,0 +1,48 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Why an exact check cannot pass although its count is right: the application may still change that count.
+ *
+ * @param reason continues "Cannot confirm that ..., because", and has whole lines
+ */
+record Objection(String code, String reason) {
+
+    private static final String OPTION = "set allowPending (allow_pending in Python).";
+
+    /** @param unread the messages that are waiting for a consumer */
+    static Objection notPolled(Set<String> accounts, Duration waited, List<MessageCopy> unread, MessageTexts texts) {
+        return new Objection(
+                "NotPolled",
+                "nobody has asked for any message in " + FailureTexts.accounts(accounts) + FailureTexts.within(waited)
+                        + ". Is the application running?" + texts.states(unread)
+                        + "\nIf that is intended, as in a test of a producer, " + OPTION);
+    }
+
+    /** @param known those of the unfinished messages that the history knows */
+    static Objection unfinished(long count, Duration settle, List<MessageCopy> known, MessageTexts texts) {
+        boolean isAnyUnread = known.stream().anyMatch(copy -> copy.source() instanceof InQueue && copy.receives() == 0);
+        return new Objection(
+                "UnfinishedWork",
+                FailureTexts.count(count, "message") + (count == 1 ? " is" : " are") + " still unfinished after "
+                        + FailureTexts.duration(settle) + (known.isEmpty() ? "." : ":" + texts.states(known))
+                        + (isAnyUnread
+                                ? "\nAn unread message counts if its queue has a trigger or has been polled, even by an"
+                                        + " earlier test in the same account."
+                                : "")
+                        + "\nIf the application needs more time, raise settle. To get past a delay or to a retry,"
+                        + " advance the clock before the check. If the test is meant to leave work unfinished, "
+                        + OPTION);
+    }
+
+    /** @param claim such as "there is no sent event in orders" */
+    void refuse(Set<String> accounts, String claim) {
+        throw CheckFailedException.conflict(code, "Cannot confirm that " + claim + ", because " + reason, accounts);
+    }
+}
