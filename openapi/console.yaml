@@ -3211,7 +3211,7 @@ components:
           description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), why no consumer group got a `dropped` message, why enabled groups skipped a `sent` one, or why a message was deleted without an invocation"
+          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), why no consumer group or function got a `dropped` message, or why enabled groups skipped a `sent` one"
       required:
       - account
       - api

@@ -80,14 +80,14 @@ paths:
           default: 0s
       - name: settle
         in: query
-        description: "How long `exactly` waits for the account to become quiet. The time restarts whenever a message is received, for at most another `wait`"
+        description: "How long `exactly` waits for unfinished messages. The time restarts whenever a message is received or finished, for at most another `wait`"
         required: false
         schema:
           type: string
           default: 3s
       - name: allowPending
         in: query
-        description: "Lets `exactly=0` pass although the application has not finished its messages, as in a test of a producer. Otherwise it fails if a message was sent and nobody in the account has asked for messages by the end of `wait`, or if a message is still in flight after `settle`"
+        description: "Lets `exactly` pass although messages are unfinished. A message is unfinished if it was received and not deleted, awaits a push or its retry, or is visible or delayed in a queue or consumer group that has been polled or has a trigger. Also lets `exactly=0` pass although nobody in the account has asked for messages by the end of `wait`, as in a test of a producer"
         required: false
         schema:
           type: boolean
@@ -174,7 +174,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "409":
-          description: "More events than expected, or the check could not have failed"
+          description: "More events than expected, messages are unfinished, or the check could not have failed"
           content:
             application/problem+json:
               schema:
@@ -184,7 +184,7 @@ paths:
       tags:
       - Events
       summary: Waits until the consumers of a queue are done
-      description: "Responds when no message of the queue is visible, delayed or in flight. Dead letters do not count. Once one of the queue's consumer groups has been polled, groups that never have been do not count either. If such a group has messages and is not the primary one, the account gets a warning."
+      description: "Responds when no message of the queue is visible, delayed or in flight. Dead letters do not count. Once one of the queue's consumer groups has been polled, groups that never have been do not count either. If such a group has messages and is not the primary one, the account gets a warning. It also gets one if no message reaches the queue during the test, or if the queue has dead letters that no check looks at."
       operationId: awaitIdle
       parameters:
       - name: queue
@@ -292,14 +292,14 @@ paths:
           default: 0s
       - name: settle
         in: query
-        description: "How long `exactly` waits for the account to become quiet. The time restarts whenever a message is received, for at most another `wait`"
+        description: "How long `exactly` waits for unfinished messages. The time restarts whenever a message is received or finished, for at most another `wait`"
         required: false
         schema:
           type: string
           default: 3s
       - name: allowPending
         in: query
-        description: "Lets `exactly=0` pass although the application has not finished its messages, as in a test of a producer. Otherwise it fails if a message was sent and nobody in the account has asked for messages by the end of `wait`, or if a message is still in flight after `settle`"
+        description: "Lets `exactly` pass although messages are unfinished. A message is unfinished if it was received and not deleted, awaits a push or its retry, or is visible or delayed in a queue or consumer group that has been polled or has a trigger. Also lets `exactly=0` pass although nobody in the account has asked for messages by the end of `wait`, as in a test of a producer"
         required: false
         schema:
           type: boolean
@@ -365,7 +365,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "409":
-          description: "More requests than expected, or the check could not have failed"
+          description: "More requests than expected, messages are unfinished, or the check could not have failed"
           content:
             application/problem+json:
               schema:
@@ -1149,7 +1149,7 @@ paths:
       tags:
       - Events
       summary: Lists the warnings about an account
-      description: "They concern what has happened since the last reset, such as a delivery that AWS would refuse. Each is listed once. Messages that no consumer group or subscription got come first, with one example for each of up to ten queues and topics. After ten other warnings, a last line says that there are more."
+      description: "They concern what has happened since the last reset, such as a delivery that AWS would refuse. Each is listed once. Messages that no consumer group, function or subscription got come first, with one example for each of up to ten queues and topics. Then come up to ten about queues that were awaited as idle, but had no messages, or dead letters that no check has looked at. After ten other warnings, a last line says that there are more."
       operationId: listWarnings
       parameters:
       - name: account
@@ -1383,7 +1383,7 @@ components:
           description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), why no consumer group got a `dropped` message, why enabled groups skipped a `sent` one, or why a message was deleted without an invocation"
+          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (for at most ten of them), why no consumer group or function got a `dropped` message, or why enabled groups skipped a `sent` one"
       required:
       - account
       - api

@@ -148,7 +148,8 @@ class ChecksIT {
         try (CreatedAccount test = CreatedAccount.with("sqs: {queues: [{name: %s}]}".formatted(name))) {
             String none = "events?queue=" + name + "&type=deleted&exactly=0&allowPending=true";
             assertThat(test.tools.get("queues/" + name + "/idle").status()).isEqualTo(200);
-            assertThat(test.tools.get("warnings").at("/warnings/0").stringValue()).contains("no message reached");
+            assertThat(test.tools.get("warnings").at("/warnings/0").stringValue())
+                    .contains("no message reached");
             test.tools.send(test.url(name), "order");
             assertThat(values(test.tools.get(none), "type")).isEmpty();
 
@@ -222,11 +223,12 @@ class ChecksIT {
             test.sendToMns("mails", "{\"id\":43}");
             TestAccount tools = test.tools;
 
-            assertThat(values(tools.get("events?topic=news&type=published&body.id=42&exactly=1"), "messageId"))
+            String pending = "&allowPending=true&settle=50ms"; // the push to the missing queue awaits its retry
+            assertThat(values(tools.get("events?topic=news&type=published&body.id=42&exactly=1" + pending), "messageId"))
                     .containsExactly(id);
-            assertThat(values(tools.get("events?topic=news&type=pushed&exactly=1&wait=60s"), "subscription"))
+            assertThat(values(tools.get("events?topic=news&type=pushed&exactly=1&wait=60s" + pending), "subscription"))
                     .containsExactly("to-mails");
-            assertThat(values(tools.get("events?queue=mails&type=sent&bodyContains=id&exactly=2"), "decodedBody"))
+            assertThat(values(tools.get("events?queue=mails&type=sent&bodyContains=id&exactly=2&wait=60s" + pending), "decodedBody"))
                     .containsExactly("{\"id\":42}", "{\"id\":43}");
             assertThat(failure(tools.get("events?subscription=to-missing&type=pushed&atLeast=1"), 408, "Timeout"))
                     .contains("could not be pushed by topic news (subscription to-missing)", "does not exist");

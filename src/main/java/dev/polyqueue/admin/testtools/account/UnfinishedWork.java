@@ -140,10 +140,11 @@ public final class UnfinishedWork {
     }
 
     private CompletableFuture<Long> countPushes(InTopic source) {
-        return topics.waiting(source.topic()).thenApply(all -> all.stream()
-                .filter(pushes ->
-                        source.subscriptions().stream().anyMatch(each -> each.id() == pushes.subscriptionId()))
-                .mapToLong(WaitingPushes::messages)
-                .sum());
+        return topics.waiting(source.topic())
+                .thenApply(all -> all.stream()
+                        .filter(pushes ->
+                                source.subscriptions().stream().anyMatch(each -> each.id() == pushes.subscriptionId()))
+                        .mapToLong(WaitingPushes::messages)
+                        .sum());
     }
 }

@@ -119,7 +119,8 @@ final class CountedWait {
             }
             // Read before settling: a consumer that starts at the end of it still needs time for its messages.
             boolean wasPolled = isPolled();
-            return settle().thenCompose(outcome -> wasPolled || hasNothingToPoll() ? objectionAfter(outcome) : awaitConsumer());
+            return settle().thenCompose(
+                            outcome -> wasPolled || hasNothingToPoll() ? objectionAfter(outcome) : awaitConsumer());
         }
 
         /** Only the history knows of a mapping that has been removed. */
@@ -140,8 +141,8 @@ final class CountedWait {
             return waits.until(accounts, expected.patience(), () -> isPolled() || hasFailed())
                     .thenCompose(isPolled -> isPolled
                             ? findUnfinishedWork()
-                            : completedFuture(Optional.of(
-                                    Objection.notPolled(accounts, expected.patience(), pending(), texts))));
+                            : completedFuture(
+                                    Optional.of(Objection.notPolled(accounts, expected.patience(), pending(), texts))));
         }
 
         private CompletableFuture<Optional<Objection>> findUnfinishedWork() {

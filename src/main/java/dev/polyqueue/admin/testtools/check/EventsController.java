@@ -47,7 +47,12 @@ class EventsController {
     private final Executor executor;
 
     EventsController(
-            History history, EventChecks checks, SourceFinder finder, SourceNames names, IdleWarnings idleWarnings, Executor testToolsExecutor) {
+            History history,
+            EventChecks checks,
+            SourceFinder finder,
+            SourceNames names,
+            IdleWarnings idleWarnings,
+            Executor testToolsExecutor) {
         this.history = history;
         this.checks = checks;
         this.finder = finder;

@@ -74,7 +74,8 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
      */
     String claim(String noun, String criteria) {
         return (count > 1 ? "there are " : "there is ")
-                + (count == 0 ? "no " + noun : "exactly " + FailureTexts.count(count, noun)) + criteria;
+                + (count == 0 ? "no " + noun : "exactly " + FailureTexts.count(count, noun))
+                + criteria;
     }
 
     /**

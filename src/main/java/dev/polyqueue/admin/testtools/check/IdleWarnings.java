@@ -48,8 +48,10 @@ final class IdleWarnings implements AccountState, ServerState {
         final Set<Object> checkedOrigins = new HashSet<>();
     }
 
-    private final Map<String, Test> tests =
-            Caffeine.newBuilder().maximumSize(MAX_ACCOUNTS).<String, Test>build().asMap();
+    private final Map<String, Test> tests = Caffeine.newBuilder()
+            .maximumSize(MAX_ACCOUNTS)
+            .<String, Test>build()
+            .asMap();
 
     private final History history;
     private final SourceNames names;

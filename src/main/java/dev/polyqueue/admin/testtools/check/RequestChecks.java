@@ -71,8 +71,8 @@ class RequestChecks {
                 .await(accounts, expected, new Counter(accounts, after, filter))
                 .thenCompose(objection -> checkSource(accounts, filter, expected)
                         .thenApplyAsync(
-                                known -> verdict(
-                                        accounts, journal.select(accounts, after), filter, expected, objection),
+                                known ->
+                                        verdict(accounts, journal.select(accounts, after), filter, expected, objection),
                                 executor));
     }
 

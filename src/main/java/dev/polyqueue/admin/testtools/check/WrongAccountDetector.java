@@ -82,7 +82,7 @@ final class WrongAccountDetector {
         Optional<String> other = defaultAccountInUse(accounts);
         if (other.isEmpty()) {
             return refusedReceives(accounts)
-                            .or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral));
+                    .or(() -> refusedInDefaultAccount(accounts).filter(text -> isEphemeral));
         }
         return Optional.of("The application seems to use the default account " + other.get()
                 + ", where queues or topics of the same names are in use. No client has ever "
