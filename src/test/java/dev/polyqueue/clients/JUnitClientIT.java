@@ -175,6 +175,17 @@ class JUnitClientIT {
     }
 
     @Test
+    void anExactCheckFailsOnUnfinishedWorkUnlessThatIsAllowed() {
+        send("1");
+        sqs.receiveMessage(receive -> receive.queueUrl(orders));
+
+        assertFails(() -> polyqueue.expect(sent("orders").exactly(1).settle(MOMENT)), "still unfinished");
+        assertFails(() -> polyqueue.expect(request("SendMessage").exactly(1).settle(MOMENT)), "still unfinished");
+        polyqueue.expect(sent("orders").exactly(1).settle(MOMENT).allowPending());
+        polyqueue.expect(request("SendMessage").exactly(1).settle(MOMENT).allowPending());
+    }
+
+    @Test
     void checksFailWithTheTextOfTheServer() {
         send("1");
         send("2");

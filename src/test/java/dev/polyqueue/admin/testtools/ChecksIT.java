@@ -224,11 +224,14 @@ class ChecksIT {
             TestAccount tools = test.tools;
 
             String pending = "&allowPending=true&settle=50ms"; // the push to the missing queue awaits its retry
-            assertThat(values(tools.get("events?topic=news&type=published&body.id=42&exactly=1" + pending), "messageId"))
+            assertThat(values(
+                            tools.get("events?topic=news&type=published&body.id=42&exactly=1" + pending), "messageId"))
                     .containsExactly(id);
             assertThat(values(tools.get("events?topic=news&type=pushed&exactly=1&wait=60s" + pending), "subscription"))
                     .containsExactly("to-mails");
-            assertThat(values(tools.get("events?queue=mails&type=sent&bodyContains=id&exactly=2&wait=60s" + pending), "decodedBody"))
+            assertThat(values(
+                            tools.get("events?queue=mails&type=sent&bodyContains=id&exactly=2&wait=60s" + pending),
+                            "decodedBody"))
                     .containsExactly("{\"id\":42}", "{\"id\":43}");
             assertThat(failure(tools.get("events?subscription=to-missing&type=pushed&atLeast=1"), 408, "Timeout"))
                     .contains("could not be pushed by topic news (subscription to-missing)", "does not exist");
