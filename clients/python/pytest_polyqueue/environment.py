@@ -1,19 +1,22 @@
 """Points SDKs at an account, and keeps them away from the clouds while there is none, in this process and its children."""
 
+import atexit
+import configparser
 import contextlib
-import copy
+import functools
 import gc
 import os
 import re
 import sys
+import tempfile
 import urllib.parse
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from .client import LAMBDA_MARK, Polyqueue, endpoint_variables
+from .client import Polyqueue, endpoint_variables
 from .hosts import refusing_queue_hosts
 
 # The variables that would select other credentials, or make SDKs ignore our endpoints
@@ -26,7 +29,6 @@ OVERRIDING = re.compile(
 DUMMY_KEYS = {
     "AWS_ACCESS_KEY_ID": "polyqueue-dummy",
     "AWS_SECRET_ACCESS_KEY": "polyqueue-dummy",
-    "AWS_CONFIG_FILE": str(Path(__file__).with_name("aws-config.ini")),
     "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
     "AWS_EC2_METADATA_DISABLED": "true",
     "ALIBABA_CLOUD_ACCESS_KEY_ID": "polyqueue-dummy",
@@ -36,7 +38,6 @@ CHILD_PATH = str(Path(__file__).with_name("child"))
 # Port 1 is closed. The path is a hint for whoever reads the SDK's error, which quotes the URL
 DEAD_ENDPOINT = "http://127.0.0.1:1/pytest-polyqueue-has-no-account-yet"
 AWS_ENDPOINT = re.compile(r".*\.(amazonaws\.com(\.cn)?|api\.aws)/?")
-SIGNED_FOR_LAMBDA = re.compile(r"/(?P<region>[a-z0-9-]+)/lambda/aws4_request")
 
 
 @contextlib.contextmanager
@@ -48,7 +49,27 @@ def pointing_at(account: Polyqueue) -> Iterator[None]:
 
 def dummy_keys() -> contextlib.AbstractContextManager[None]:
     """Replaces the developer's credentials with dummy keys, and refuses the real hosts of OCI Queue and MNS."""
-    return _credentials(DUMMY_KEYS)
+    return _credentials(DUMMY_KEYS | {"AWS_CONFIG_FILE": _config_file(_configured_region())})
+
+
+def _configured_region() -> str:
+    """The region in the developer's ~/.aws/config. moto keeps regions apart, so early and late clients need the same."""
+    profile = os.environ.get("AWS_DEFAULT_PROFILE") or os.environ.get("AWS_PROFILE") or "default"
+    config = configparser.RawConfigParser()
+    with contextlib.suppress(configparser.Error, UnicodeError):
+        config.read(os.path.expanduser(os.environ.get("AWS_CONFIG_FILE", "~/.aws/config")))
+    regions = (config.get(section, "region", fallback="") for section in (f"profile {profile}", profile))
+    return next(filter(None, regions), "us-east-1")  # a client cannot be created without one
+
+
+@functools.cache
+def _config_file(region: str) -> str:
+    """Replaces ~/.aws/config. Variables would displace what a conftest.py sets with setdefault."""
+    with tempfile.NamedTemporaryFile("w", prefix="polyqueue-aws-config-", delete=False) as file:
+        # Retries would wait up to 15 seconds for an endpoint that nobody answers
+        file.write(f"[default]\nregion = {region}\nmax_attempts = 1\n")
+    atexit.register(Path(file.name).unlink, missing_ok=True)
+    return file.name
 
 
 def dead_endpoints() -> contextlib.AbstractContextManager[None]:
@@ -120,30 +141,6 @@ def keeping_keys_under_moto() -> Iterator[None]:
         yield
 
 
-@contextlib.contextmanager
-def leaving_lambda_to_moto() -> Iterator[None]:
-    """Lets ``mock_aws`` answer the Lambda calls that this plugin has redirected. moto knows only Amazon's hosts.
-
-    It works on requests and not on variables, because a client may be older than the mock.
-    """
-    stubber: Any = getattr(sys.modules.get("moto.core.models"), "botocore_stubber", None)
-    process_request: Any = getattr(stubber, "process_request", None)
-
-    def process_as_for_amazon(request: Any) -> object:
-        signed = SIGNED_FOR_LAMBDA.search(str(request.headers.get("Authorization")))
-        for endpoint in (DEAD_ENDPOINT, os.environ.get(LAMBDA_MARK)):
-            is_ours = endpoint and endpoint != os.environ.get("AWS_ENDPOINT_URL")
-            if signed and is_ours and request.url.startswith(f"{endpoint}/"):
-                request = copy.copy(request)  # botocore sends the original if moto passes it through
-                request.url = f"https://lambda.{signed['region']}.amazonaws.com{request.url.removeprefix(endpoint)}"
-        return process_request(request)
-
-    with pytest.MonkeyPatch.context() as patch:
-        if process_request:
-            patch.setattr(stubber, "process_request", process_as_for_amazon)
-        yield
-
-
 def clients_without_account() -> set[Any]:
     """The botocore SQS and SNS clients whose requests would go to AWS or to the dead endpoint."""
     botocore = sys.modules.get("botocore.client")
@@ -157,20 +154,3 @@ def clients_without_account() -> set[Any]:
         and candidate.meta.service_model.service_name in ("sqs", "sns")
         and (candidate.meta.endpoint_url == DEAD_ENDPOINT or AWS_ENDPOINT.fullmatch(candidate.meta.endpoint_url))
     }
-
-
-@contextlib.contextmanager
-def refusing_calls(clients: Iterable[Any]) -> Iterator[None]:
-    """Makes every call of these botocore clients fail before it is sent."""
-
-    def refuse(**_: object) -> None:
-        raise RuntimeError(
-            "This SQS or SNS client was created outside the tests that use Polyqueue, and could call AWS with your"
-            " keys. Create it later, or add polyqueue_account = shared to pytest's settings"
-        )
-
-    with contextlib.ExitStack() as stack:
-        for client in clients:
-            client.meta.events.register_first("before-call.*.*", refuse)
-            stack.callback(client.meta.events.unregister, "before-call.*.*", refuse)
-        yield

@@ -12,15 +12,8 @@ from typing import Any
 import pytest
 
 from .client import CheckFailed, Polyqueue, PolyqueueWarning
-from .environment import (
-    clients_without_account,
-    dead_endpoints,
-    dummy_keys,
-    keeping_keys_under_moto,
-    leaving_lambda_to_moto,
-    pointing_at,
-    refusing_calls,
-)
+from .environment import clients_without_account, dead_endpoints, dummy_keys, keeping_keys_under_moto, pointing_at
+from .moto_requests import leaving_requests_to_moto
 from .server import Server
 from .settings import chosen_settings
 from .trigger import Trigger
@@ -32,6 +25,11 @@ ACCOUNT_MODES = ("per-test", "shared", "default")
 LISTING_OPTIONS = (
     *("collectonly", "help", "version", "markers", "cacheshow"),
     *("showfixtures", "show_fixtures_per_test", "setupplan"),
+)
+FOREIGN_CLIENT = (
+    "An SQS or SNS client was created without a Polyqueue account, such as at import, and could call AWS if the plugin"
+    " let it. Create it in the test, or add polyqueue_queues = queues.yaml or polyqueue_account = shared to pytest's"
+    " settings, so that Polyqueue is set up before that"
 )
 
 
@@ -66,9 +64,13 @@ class Run:
         self._dead_endpoints = Switch(dead_endpoints)
         self._has_had_account = False
         self._cleanup.callback(self._end)
-        self.foreign_clients: weakref.WeakSet[Any] = weakref.WeakSet()  # they may have the developer's keys
-        self.early_client_created: str | None = None  # when a client was created that has no account
-        self.test_uses_polyqueue = False  # the test that is running
+        self._endpoint: str | None = None  # that of the accounts
+        self.foreign_clients: weakref.WeakSet[Any] = weakref.WeakSet()  # they have no account, and maybe real keys
+        self.refused_call: str | None = None  # a foreign client's operation in the running test
+        self.test_uses_polyqueue: bool | None = None  # None while no test is running
+        self._cleanup.enter_context(
+            leaving_requests_to_moto(lambda: self._endpoint if self.test_uses_polyqueue is False else None)
+        )
         self.fixture_names: set[str] = set()  # the fixtures of the tests that use Polyqueue
         self.live_fixtures: set[object] = set()  # those that are set up and outlast a test
         default_mode = "shared" if config.getini("polyqueue_queues") else "per-test"
@@ -82,9 +84,20 @@ class Run:
             return
         if keys and not self._dummy_keys.is_on:
             self._dummy_keys.turn(True)
-            self.foreign_clients.update(clients_without_account())
+            self.guard_foreign_clients()
         self._dummy_keys.turn(keys)
         self._dead_endpoints.turn(endpoints)
+
+    def guard_foreign_clients(self) -> None:
+        """Makes the calls of clients without an account fail in tests that use Polyqueue. Other tests may use them."""
+        for client in clients_without_account().difference(self.foreign_clients):
+            self.foreign_clients.add(client)
+            client.meta.events.register_first("before-call.*.*", self._refuse_in_polyqueue_test)
+
+    def _refuse_in_polyqueue_test(self, model: Any, **_: object) -> None:
+        if self.test_uses_polyqueue:
+            self.refused_call = model.name
+            raise RuntimeError(FOREIGN_CLIENT)
 
     def _end(self) -> None:
         """Stays isolated after any account, because the application's threads and exit handlers outlive the run."""
@@ -125,12 +138,14 @@ class Run:
     def create_account(self, queues: str | Path | None = None, *, default: bool = False) -> Polyqueue:
         self._has_had_account = True
         file = queues or self._config.getini("polyqueue_queues")
-        return Polyqueue(
+        account = Polyqueue(
             self.url(),
             queues=self._config.rootpath / file if file else None,
             account="default" if default else None,
             reset_timeout=self._config.getini("polyqueue_reset_timeout") or None,
         )
+        self._endpoint = account.endpoint
+        return account
 
     def session_account(self) -> Polyqueue:
         if not self._session_account:
@@ -214,8 +229,8 @@ def pytest_collection_finish(session: pytest.Session) -> None:
     run.fixture_names = {name for test in tests for name in getattr(test, "fixturenames", ())}
     if run.mode != "per-test" and tests and not any(getattr(session.config.option, n, None) for n in LISTING_OPTIONS):
         run.url()  # says if conftest.py or a plugin has chosen settings after the start
-    if run.mode == "per-test" and tests and clients_without_account():
-        run.early_client_created = "while the tests were imported"
+    if run.mode == "per-test" and tests:
+        run.guard_foreign_clients()
 
 
 @pytest.hookimpl(wrapper=True)
@@ -223,21 +238,29 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
     """Isolates a test that uses Polyqueue, with all its fixtures. Other tests get their own variables back."""
     run = item.config.stash[RUN]
     run.test_uses_polyqueue = _uses_polyqueue(item)
-    if not run.test_uses_polyqueue:
-        # A live fixture may be an application, which can create a client at any time
+    run.refused_call = None
+    if run.test_uses_polyqueue:
+        run.isolate()
+    else:  # a live fixture may be an application, which can create a client at any time
         run.isolate(keys=bool(run.live_fixtures), endpoints=False)
-        with contextlib.nullcontext() if run.mode == "per-test" else keeping_keys_under_moto():
+    has_account = run.test_uses_polyqueue or run.mode != "per-test"
+    try:
+        with keeping_keys_under_moto() if has_account else contextlib.nullcontext():
             return (yield)
-    run.isolate()
-    with keeping_keys_under_moto(), refusing_calls(run.foreign_clients):
-        return (yield)
+    finally:
+        run.test_uses_polyqueue = None
 
 
-@pytest.hookimpl(wrapper=True, specname="pytest_runtest_protocol")
-def pytest_runtest_protocol_with_moto() -> Generator[None, object, object]:
-    """Applies to every test, because one without Polyqueue may use a client that was created at import."""
-    with leaving_lambda_to_moto():
-        return (yield)
+@pytest.hookimpl(wrapper=True, specname="pytest_runtest_call")
+def pytest_runtest_call_with_foreign_clients(item: pytest.Item) -> Generator[None, None, None]:
+    """Fails a test in which a client was refused, even if the application has swallowed the error."""
+    __tracebackhide__ = True
+    run = item.config.stash[RUN]
+    if run.test_uses_polyqueue and run.foreign_clients:  # pytest shows this only with a failure
+        item.add_report_section("call", "Polyqueue hint", FOREIGN_CLIENT)
+    yield
+    if run.refused_call:
+        pytest.fail(f"{run.refused_call} was refused. {FOREIGN_CLIENT}", pytrace=False)
 
 
 @pytest.hookimpl(wrapper=True, specname="pytest_fixture_setup")
@@ -266,11 +289,9 @@ def pytest_fixture_setup(
     run.isolate()  # also if the first test to need the fixture does not use Polyqueue
     run.live_fixtures.add(fixturedef)
     request.addfinalizer(lambda: run.live_fixtures.discard(fixturedef))
-    earlier = clients_without_account()
     result = yield
-    if clients_without_account() - earlier:
-        run.early_client_created = f"by the fixture {request.fixturename}"
-    run.isolate(endpoints=run.test_uses_polyqueue)
+    run.guard_foreign_clients()
+    run.isolate(endpoints=bool(run.test_uses_polyqueue))
     return result
 
 
@@ -285,22 +306,10 @@ def _uses_polyqueue(item: pytest.Item) -> bool:
     return "polyqueue" in fixtures or "polyqueue_session" in fixtures or bool(item.get_closest_marker("polyqueue"))
 
 
-def _safe_run(config: pytest.Config) -> Run:
-    run = config.stash[RUN]
-    if run.early_client_created:
-        pytest.fail(
-            f"An SQS or SNS client was created {run.early_client_created}, and would call AWS if the plugin let it."
-            " Add polyqueue_queues = queues.yaml or polyqueue_account = shared to pytest's settings, so that Polyqueue"
-            " is set up before that",
-            pytrace=False,
-        )
-    return run
-
-
 @pytest.fixture(scope="session")
 def polyqueue_session(pytestconfig: pytest.Config) -> Polyqueue:
     """The account shared by all tests, for fixtures that start an application once per module or session."""
-    return _safe_run(pytestconfig).session_account()
+    return pytestconfig.stash[RUN].session_account()
 
 
 @pytest.fixture
@@ -310,7 +319,7 @@ def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
     After the test, a shared account is reset, and an account created for this test is deleted. The server's warnings
     about the account become a ``PolyqueueWarning`` each.
     """
-    run = _safe_run(request.config)
+    run = request.config.stash[RUN]
     marker = request.node.get_closest_marker("polyqueue")
     if marker is None and (run.mode != "per-test" or "polyqueue_session" in request.fixturenames):
         account = request.node.stash[ACCOUNT] = run.session_account()

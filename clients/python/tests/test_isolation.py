@@ -182,7 +182,7 @@ def test_a_run_without_an_account_gives_the_keys_back(project, aws):
 def test_a_client_that_another_test_has_cached_is_refused(project, aws):
     project.makepyfile(
         """
-        import application, boto3, functools, pytest
+        import application, boto3, functools
 
         @functools.cache
         def sqs():
@@ -192,13 +192,14 @@ def test_a_client_that_another_test_has_cached_is_refused(project, aws):
             sqs()
 
         def test_with_account(polyqueue):
-            with pytest.raises(RuntimeError, match="could call AWS"):
-                sqs().list_queues()
+            sqs().list_queues()
         """
     )
 
-    project.runpytest_subprocess().assert_outcomes(passed=2)
+    result = project.runpytest_subprocess()
 
+    result.assert_outcomes(passed=1, failed=1)
+    result.stdout.fnmatch_lines(["*RuntimeError*could call AWS*"])
     assert aws == []
 
 
@@ -291,6 +292,101 @@ def test_moto_has_s3_while_sqs_uses_the_account(project, aws, account):
     )
 
     project.runpytest_subprocess().assert_outcomes(passed=3)
+
+    assert aws == []
+
+
+MOTO_TESTS = """
+from moto import mock_aws
+import boto3, pytest
+
+sqs, sns, sts = boto3.client("sqs"), boto3.client("sns"), boto3.client("sts")
+
+def use_moto():
+    queue = boto3.resource("sqs").create_queue(QueueName="mocked")
+    sqs.send_message(QueueUrl=queue.url, MessageBody="one")
+    assert [message.body for message in queue.receive_messages()] == ["one"]
+    assert sqs.list_queues()["QueueUrls"] == [f"https://sqs.{sqs.meta.region_name}.amazonaws.com/123456789012/mocked"]
+    assert sns.create_topic(Name="news")["TopicArn"] == f"arn:aws:sns:{sns.meta.region_name}:123456789012:news"
+    assert sts.get_caller_identity()["Account"] == "123456789012"
+
+@mock_aws
+def test_moto():
+    use_moto()
+"""
+
+
+def test_moto_answers_clients_from_an_import_and_nothing_else_does(project, aws, server_log):
+    (project.path / ".aws" / "config").write_text("[default]\nregion = eu-west-1")
+    project.makeconftest(
+        """
+        import boto3
+        older_than_moto = boto3.Session().client("sqs")
+
+        import moto
+        with moto.mock_aws():
+            boto3.client("sqs").create_queue(QueueName="at-import")
+        """
+    )
+    project.makepyfile(
+        MOTO_TESTS
+        + """
+from botocore.exceptions import EndpointConnectionError
+from conftest import older_than_moto
+
+def test_without_a_mock():
+    with pytest.raises(EndpointConnectionError):
+        sqs.list_queues()
+
+@mock_aws(config={"core": {"passthrough": {"services": ["sqs"]}}})
+def test_passed_through():
+    with pytest.raises(EndpointConnectionError):
+        sqs.list_queues()
+
+@mock_aws
+def test_a_client_that_moto_knows_only_once_it_is_patched():
+    from moto.core import patch_client
+    with pytest.raises(EndpointConnectionError):
+        older_than_moto.list_queues()
+    patch_client(older_than_moto)
+    older_than_moto.list_queues()
+"""
+    )
+
+    project.runpytest_subprocess().assert_outcomes(passed=4)
+
+    assert not server_log.exists()
+    assert aws == []
+
+
+@pytest.mark.parametrize(
+    ("account", "options"),
+    [("per-test", []), ("shared", []), ("per-test", ["-p", "xdist.plugin", "-n", "1"])],
+    ids=["per-test", "shared", "xdist"],
+)
+def test_a_module_can_move_from_moto_one_test_at_a_time(project, aws, account, options):
+    (project.path / ".aws" / "config").write_text("[default]\nregion = eu-west-1")
+    project.makeini(f"[pytest]\npolyqueue_account = {account}")
+    project.makepyfile(
+        MOTO_TESTS
+        + f"""
+running = {{}}
+
+def test_moved(polyqueue):
+    client = sqs if {account == "shared"} else boto3.client("sqs")
+    running["queue"] = client.create_queue(QueueName="moved")["QueueUrl"]
+    client.send_message(QueueUrl=running["queue"], MessageBody="one")
+    polyqueue.expect("moved", exactly=1)
+
+@mock_aws
+def test_moto_again():
+    use_moto()
+    if {account == "shared"}:  # as a worker does that is still running
+        sqs.receive_message(QueueUrl=running["queue"])
+"""
+    )
+
+    project.runpytest_subprocess(*options).assert_outcomes(passed=3)
 
     assert aws == []
 

@@ -97,16 +97,28 @@ def test_without_settings_each_test_has_an_account_unless_a_fixture_shares_one(p
     assert_deleted((project.path / "url").read_text())
 
 
-def test_a_client_that_would_call_aws_stops_the_tests(project):
-    project.makepyfile(f"import boto3\nsqs = boto3.client('sqs', region_name='eu-west-1')\n{ONE_TEST}")
+def test_a_client_from_an_import_fails_the_tests_that_call_it(project):
+    project.makepyfile(
+        """
+        import boto3, contextlib
+        sqs = boto3.client("sqs", region_name="eu-west-1")
+
+        def test_swallowing_the_error(polyqueue):
+            with contextlib.suppress(Exception):
+                sqs.list_queues()
+
+        def test_with_its_own_client(polyqueue):
+            boto3.client("sqs").list_queues()
+        """
+    )
 
     result = project.runpytest_subprocess()
 
-    result.assert_outcomes(errors=1)
-    result.stdout.fnmatch_lines(["*would call AWS*polyqueue_account = shared*"])
+    result.assert_outcomes(failed=1, passed=1)
+    result.stdout.fnmatch_lines(["ListQueues was refused*could call AWS*polyqueue_account = shared*"])
 
 
-def test_a_fixture_whose_client_would_call_aws_stops_the_tests(project):
+def test_a_client_from_a_module_fixture_fails_the_tests_that_call_it(project):
     project.makepyfile(
         """
         import boto3, pytest
@@ -117,14 +129,14 @@ def test_a_fixture_whose_client_would_call_aws_stops_the_tests(project):
 
         @pytest.mark.parametrize("time", [1, 2])
         def test_it(polyqueue, sns, time):
-            pass
+            sns.list_topics()
         """
     )
 
     result = project.runpytest_subprocess()
 
-    result.assert_outcomes(errors=2)
-    result.stdout.fnmatch_lines(["*by the fixture sns, and would call AWS*"])
+    result.assert_outcomes(failed=2)
+    result.stdout.fnmatch_lines(["*RuntimeError*could call AWS*"])
 
 
 def test_failures_are_explained_once(project):
