@@ -39,7 +39,7 @@ final class AllowedHosts {
             "(" + AWS_REGION + "\\.)?queue\\.amazonaws\\.com(\\.cn)?",
             "sts\\.amazonaws\\.com",
             "(cell-\\d+\\.queue\\.)?messaging\\." + REGION + "\\.oci\\.oraclecloud\\.com",
-            "(\\d+\\.mns|mns-open)\\." + REGION + "\\.aliyuncs\\.com",
+            "([a-z0-9_-]+\\.mns|mns-open)\\." + REGION + "\\.aliyuncs\\.com",
             REGION + "\\.mns\\.aliyuncs\\.com",
             "(.+\\.)?localhost\\.localstack\\.cloud"));
 

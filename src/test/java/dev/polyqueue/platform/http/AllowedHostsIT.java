@@ -39,6 +39,7 @@ class AllowedHostsIT {
                 "eu-west-1.queue.amazonaws.com",
                 "cell-1.queue.messaging.eu-frankfurt-1.oci.oraclecloud.com",
                 "77.mns.cn-hangzhou-internal.aliyuncs.com",
+                "accountid.mns.cn-shanghai.aliyuncs.com",
                 "cn-hangzhou.mns.aliyuncs.com",
                 "sqs.us-east-1.localhost.localstack.cloud:4566",
                 "queues.example:443",
@@ -58,6 +59,11 @@ class AllowedHostsIT {
                 "sqs.us-east-1.elb.amazonaws.com",
                 "sqs.us-east-1.amazonaws.com.elsewhere.example",
                 "77.mns.oss-cn-hangzhou.aliyuncs.com",
+                "bucket.mns.oss-cn-hangzhou.aliyuncs.com",
+                "mns.cn-shanghai.fc.aliyuncs.com",
+                "accountid.mns.cn-shanghai.fc.aliyuncs.com",
+                "accountid.mns.cn-shanghai.aliyuncs.com.elsewhere.example",
+                "accountid.mns.cn-shanghai.my-aliyuncs.com",
                 "a.queues.example",
                 "team.example",
                 "localhost.elsewhere.example",
@@ -93,6 +99,15 @@ class AllowedHostsIT {
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(refused.body()).contains("POLYQUEUE_ALLOWED_HOSTS");
         assertThat(get(path, "Host", "polyqueue.default.svc").statusCode()).isNotEqualTo(403);
+    }
+
+    /** Alibaba's Node SDK builds the host from whatever it is given as the account. */
+    @Test
+    void theAccountInAnMnsHostNeedNotBeDigits() throws Exception {
+        HttpResponse<String> queues =
+                get("/queues", "Host", "accountid.mns.cn-shanghai.aliyuncs.com", "x-mns-version", "2015-06-06");
+
+        assertThat(queues.statusCode()).isEqualTo(200);
     }
 
     /** The headers are those of Node's {@code fetch} and of PowerShell. */
