@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.security.oauth2.client.registration.InMemoryClientRegistrationRepository;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -21,10 +20,9 @@ class LoginOptionsController {
     private final Users users;
     private final List<Provider> providers = new ArrayList<>();
 
-    LoginOptionsController(Users users, ObjectProvider<InMemoryClientRegistrationRepository> registrations) {
+    LoginOptionsController(Users users, ObjectProvider<OidcProviderRegistry> registry) {
         this.users = users;
-        registrations.ifAvailable(all ->
-                all.forEach(each -> providers.add(new Provider(each.getRegistrationId(), each.getClientName()))));
+        registry.ifAvailable(all -> all.names().forEach((id, name) -> providers.add(new Provider(id, name))));
         providers.sort(Comparator.comparing(Provider::name));
     }
 

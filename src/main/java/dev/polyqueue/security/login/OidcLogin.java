@@ -3,11 +3,18 @@ package dev.polyqueue.security.login;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import io.github.bucket4j.Bucket;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.security.config.ObjectPostProcessor;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.oauth2.client.OAuth2LoginConfigurer;
 import org.springframework.security.core.AuthenticationException;
@@ -15,10 +22,13 @@ import org.springframework.security.oauth2.client.endpoint.OAuth2AccessTokenResp
 import org.springframework.security.oauth2.client.endpoint.OAuth2AuthorizationCodeGrantRequest;
 import org.springframework.security.oauth2.client.endpoint.RestClientAuthorizationCodeTokenResponseClient;
 import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserService;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
+import org.springframework.security.oauth2.client.userinfo.DefaultOAuth2UserService;
 import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.client.web.HttpSessionOAuth2AuthorizedClientRepository;
+import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestRedirectFilter;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
@@ -32,12 +42,16 @@ import org.springframework.web.client.RestClient;
 /** Configures the login through the OpenID providers in {@code spring.security.oauth2.client}. */
 final class OidcLogin {
 
+    private static final Logger log = LoggerFactory.getLogger(OidcLogin.class);
+
+    /** For the token and the user info. Spring Security gives the discovery and the JWK set 30 seconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final ClientRegistrationRepository registrations;
     private final OidcSettings settings;
     private final Bulkhead calls;
     private final ApplicationEventPublisher events;
+    private final RedirectStrategy redirects = new DefaultRedirectStrategy();
 
     /** Limits the rate of failure events, because anybody can cause failed logins and could fill the log with them. */
     private final Bucket failureEvents = Bucket.builder()
@@ -45,7 +59,7 @@ final class OidcLogin {
             .addLimit(limit -> limit.capacity(60).refillGreedy(60, Duration.ofMinutes(1)))
             .build();
 
-    /** @param calls limits the threads that wait for a provider */
+    /** @param calls limits the threads that wait for a discovery or a token, which anybody can request */
     OidcLogin(
             ClientRegistrationRepository registrations,
             OidcSettings settings,
@@ -58,26 +72,44 @@ final class OidcLogin {
     }
 
     void configure(OAuth2LoginConfigurer<HttpSecurity> login, SessionLimit sessions) {
-        RedirectStrategy redirects = new DefaultRedirectStrategy();
         login.loginPage(LoginPaths.PAGE)
                 .loginProcessingUrl(LoginPaths.CALLBACK + "/*")
                 .authorizedClientRepository(new HttpSessionOAuth2AuthorizedClientRepository())
                 .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(resolver())
                         .authorizationRequestRepository(new PendingAuthorizationRequests()))
                 .tokenEndpoint(endpoint -> endpoint.accessTokenResponseClient(tokenClient()))
-                .userInfoEndpoint(endpoint -> endpoint.userAuthoritiesMapper(new ClaimAuthoritiesMapper(settings)))
+                .userInfoEndpoint(endpoint -> endpoint.userService(userService())
+                        .oidcUserService(oidcUserService())
+                        .userAuthoritiesMapper(new ClaimAuthoritiesMapper(settings)))
                 .successHandler((request, response, user) -> {
                     sessions.loggedIn(user.getName(), request.getSession());
                     redirects.sendRedirect(request, response, ConsoleSettings.PAGE);
                 })
-                .failureHandler((request, response, failure) -> {
-                    String code = errorCode(failure);
-                    if (failureEvents.tryConsume(1)) {
-                        events.publishEvent(new OidcLoginFailedEvent(request.getRemoteAddr(), code));
-                    }
-                    String error = code.equals(ClaimAuthoritiesMapper.NO_ROLE) ? "role" : "provider";
-                    redirects.sendRedirect(request, response, LoginPaths.PAGE + "?error=" + error);
-                });
+                .failureHandler(this::failed);
+        // A login can also fail before the redirect to the provider, which by default is a 500
+        login.addObjectPostProcessor(new ObjectPostProcessor<OAuth2AuthorizationRequestRedirectFilter>() {
+            @Override
+            public <F extends OAuth2AuthorizationRequestRedirectFilter> F postProcess(F filter) {
+                filter.setAuthenticationFailureHandler((request, response, wrapper) -> failed(
+                        request,
+                        response,
+                        wrapper.getCause() instanceof AuthenticationException cause ? cause : wrapper));
+                return filter;
+            }
+        });
+    }
+
+    private void failed(HttpServletRequest request, HttpServletResponse response, AuthenticationException failure)
+            throws IOException {
+        String code = errorCode(failure);
+        if (failureEvents.tryConsume(1)) {
+            events.publishEvent(new OidcLoginFailedEvent(request.getRemoteAddr(), code));
+            if (failure instanceof ProviderUnavailableException) {
+                log.warn("{}", failure.getMessage());
+            }
+        }
+        String error = code.equals(ClaimAuthoritiesMapper.NO_ROLE) ? "role" : "provider";
+        redirects.sendRedirect(request, response, LoginPaths.PAGE + "?error=" + error);
     }
 
     /**
@@ -112,7 +144,8 @@ final class OidcLogin {
 
     /** Fills in a registration's defaults: this server's callback URL and the OpenID Connect scopes. */
     private @Nullable ClientRegistration find(String id) {
-        ClientRegistration given = registrations.findByRegistrationId(id);
+        ClientRegistration given = calls.run(() -> Optional.ofNullable(registrations.findByRegistrationId(id)))
+                .orElse(null);
         if (given == null) {
             return null;
         }
@@ -126,19 +159,40 @@ final class OidcLogin {
         return complete.build();
     }
 
-    /** Anybody can make the server request a token from a provider, so that call has timeouts and a thread limit. */
     private OAuth2AccessTokenResponseClient<OAuth2AuthorizationCodeGrantRequest> tokenClient() {
-        SimpleClientHttpRequestFactory connections = new SimpleClientHttpRequestFactory();
-        connections.setConnectTimeout(TIMEOUT);
-        connections.setReadTimeout(TIMEOUT);
+        OAuth2ErrorResponseErrorHandler errors = new OAuth2ErrorResponseErrorHandler();
         RestClientAuthorizationCodeTokenResponseClient client = new RestClientAuthorizationCodeTokenResponseClient();
         client.setRestClient(RestClient.builder()
-                .requestFactory(connections)
+                .requestFactory(connections())
                 .configureMessageConverters(converters -> converters
                         .addCustomConverter(new FormHttpMessageConverter())
                         .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
-                .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                .defaultStatusHandler(
+                        HttpStatusCode::isError,
+                        (request, response) -> errors.handleError(request.getURI(), request.getMethod(), response))
                 .build());
         return request -> calls.run(() -> client.getTokenResponse(request));
+    }
+
+    private static OidcUserService oidcUserService() {
+        OidcUserService service = new OidcUserService();
+        service.setOauth2UserService(userService());
+        return service;
+    }
+
+    @SuppressWarnings("removal") // the service takes no RestClient yet, and has no timeout by default
+    private static DefaultOAuth2UserService userService() {
+        var client = new org.springframework.web.client.RestTemplate(connections());
+        client.setErrorHandler(new OAuth2ErrorResponseErrorHandler());
+        DefaultOAuth2UserService service = new DefaultOAuth2UserService();
+        service.setRestOperations(client);
+        return service;
+    }
+
+    private static SimpleClientHttpRequestFactory connections() {
+        SimpleClientHttpRequestFactory connections = new SimpleClientHttpRequestFactory();
+        connections.setConnectTimeout(TIMEOUT);
+        connections.setReadTimeout(TIMEOUT);
+        return connections;
     }
 }
