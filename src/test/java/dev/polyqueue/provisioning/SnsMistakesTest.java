@@ -19,6 +19,7 @@ class SnsMistakesTest {
             {name: t, MaximumMessageSize: ^5}                | MaximumMessageSize: 5 is not an integer between
             {name: t, DeliveryPolicy: ^{https: {}}}          | DeliveryPolicy: Unexpected JSON member: https
             {name: t, tags: ^{"": x}}                        | 128
+            {name: t, tags: ^{team: "a,b"}}                  | contain invalid characters
             {name: t}, ^{name: t}                            | is already declared at
             """)
     void aMistakeInATopicIsReportedAtItsValue(String topics, String text) {

@@ -8,11 +8,6 @@ import java.util.Optional;
 /** The limits that SQS and SNS share. */
 public final class Limits {
 
-    /** The maximum number of tags on a queue or a topic. */
-    public static final int MAX_TAGS = 50;
-
-    public static final int MAX_TAG_KEY_CHARS = 128;
-    public static final int MAX_TAG_VALUE_CHARS = 256;
     public static final int MAX_ATTRIBUTE_NAME_BYTES = 256;
     public static final int MAX_BATCH_ENTRIES = 10;
 

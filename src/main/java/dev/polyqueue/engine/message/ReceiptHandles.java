@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -33,6 +35,25 @@ public final class ReceiptHandles {
      * ASCII.
      */
     public String encode(Receipt receipt) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(toBytes(receipt));
+    }
+
+    /** Decodes a handle; empty if it was not written by {@link #encode} with the same secret. */
+    public Optional<Receipt> decode(String handle) {
+        return decode(handle, Base64.getUrlDecoder()::decode);
+    }
+
+    /** Encodes a receipt with the characters 0-9 and a-f, at most 400 of them if the message group is ASCII. */
+    public String encodeHex(Receipt receipt) {
+        return HexFormat.of().formatHex(toBytes(receipt));
+    }
+
+    /** Decodes a handle; empty if it was not written by {@link #encodeHex} with the same secret. */
+    public Optional<Receipt> decodeHex(String handle) {
+        return decode(handle, HexFormat.of()::parseHex);
+    }
+
+    private byte[] toBytes(Receipt receipt) {
         byte[] group = receipt.messageGroup() == null
                 ? new byte[0]
                 : receipt.messageGroup().getBytes(StandardCharsets.UTF_8);
@@ -47,18 +68,17 @@ public final class ReceiptHandles {
         out.putLong(receipt.sentAt());
         out.put(group);
         out.put(mac(out.array(), out.position()), 0, MAC_BYTES);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(out.array());
+        return out.array();
     }
 
-    /** Decodes a handle; empty if it was not written by {@link #encode} with the same secret. */
-    public Optional<Receipt> decode(String handle) {
+    private Optional<Receipt> decode(String handle, Function<String, byte[]> decoder) {
         if (handle.length() > MAX_CHARS) {
             return Optional.empty();
         }
         byte[] bytes;
         try {
-            bytes = Base64.getUrlDecoder().decode(handle);
-        } catch (IllegalArgumentException notBase64) {
+            bytes = decoder.apply(handle);
+        } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
         int length = bytes.length - MAC_BYTES;
@@ -67,7 +87,7 @@ public final class ReceiptHandles {
         }
         ByteBuffer in = ByteBuffer.wrap(bytes, 0, length);
         return Optional.of(
-                new Receipt( // in the order of encode()
+                new Receipt( // in the order of toBytes()
                         in.getLong(),
                         in.getInt(),
                         in.getInt(),

@@ -31,7 +31,7 @@ public enum LambdaError {
     TOO_LONG("%s may have at most %s characters"),
     INVALID_PATTERN("Invalid filter pattern definition: %s"),
     NOT_FOR_SQS("Unsupported %s parameter for given event source type: it is not for SQS queues"),
-    TAG_TEXT("The key of a tag must have 1 to %s characters, and its value at most %s"),
+    INVALID_TAG("%s"),
     INVALID_MARKER("The Marker is not one that this listing has returned"),
     NOT_A_QUEUE("EventSourceArn must be the ARN of an SQS queue in the account %s and the region %s, not %s"),
     NO_QUEUE("The queue %s does not exist in the account %s and the region %s"),

@@ -41,11 +41,8 @@ public enum SqsError {
     MAX_RESULTS_MISSING("MaxResults is a mandatory parameter when you provide a value for NextToken."),
     NEXT_TOKEN("Invalid or expired next token."),
     TOO_MANY_TAGS("Too many tags added for queue %s."),
-    TAG_KEY_LENGTH("Tag keys must be between 1 and 128 characters in length."),
-    TAG_VALUE_LENGTH("Tag values must be between 0 and 256 characters in length."),
-    TAG_RESERVED("Tag %s must not begin with 'aws:'. This prefix is reserved for internal use."),
-    TAG_CHARACTERS(
-            "Tag %s may only contain unicode letters, digits, whitespace, or one of these symbols: _ . : / = + - @"),
+    INVALID_TAG("%s"),
+    NO_TAG_KEYS("Tag keys must be between 1 and 128 characters in length."),
 
     // permissions (contract sections 2.9, 2.10)
     OVER_LIMIT(SqsErrorShape.OVER_LIMIT, "%s %s were found, maximum allowed is %s."),

@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.mapping;
 
+import dev.polyqueue.api.aws.TagRules;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.filter.InvalidPatternException;
 import dev.polyqueue.api.aws.lambda.Endpoints;
@@ -42,9 +43,6 @@ public final class MappingDefinitions {
     private static final int MAX_PATTERN_CHARS = 4_096;
     private static final int MAX_KEY_ARN_CHARS = 2_048;
     private static final int MAX_POLLERS = 10_000;
-    private static final int MAX_TAGS = 50;
-    private static final int MAX_TAG_KEY_CHARS = 128;
-    private static final int MAX_TAG_VALUE_CHARS = 256;
 
     // the keys of the definition's attributes
     private static final String QUALIFIER = "Qualifier";
@@ -208,15 +206,11 @@ public final class MappingDefinitions {
 
     /** Adds tags, or replaces their values. */
     public static MappingDefinition tagged(MappingDefinition old, Map<String, String> added) {
-        added.forEach((key, value) -> {
-            if (key.isEmpty() || length(key) > MAX_TAG_KEY_CHARS || length(value) > MAX_TAG_VALUE_CHARS) {
-                throw LambdaError.TAG_TEXT.exception(MAX_TAG_KEY_CHARS, MAX_TAG_VALUE_CHARS);
-            }
-        });
+        TagRules.check(added, violation -> LambdaError.INVALID_TAG.exception(violation.message()));
         Map<String, String> tags = new HashMap<>(old.tags());
         tags.putAll(added);
-        if (tags.size() > MAX_TAGS) {
-            throw LambdaError.TOO_MANY.exception("Tags", MAX_TAGS);
+        if (tags.size() > TagRules.MAX_TAGS) {
+            throw LambdaError.TOO_MANY.exception("Tags", TagRules.MAX_TAGS);
         }
         return old.withTags(tags);
     }

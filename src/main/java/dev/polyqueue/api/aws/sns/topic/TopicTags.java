@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.sns.topic;
 
-import dev.polyqueue.api.aws.Limits;
+import dev.polyqueue.api.aws.TagRules;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
@@ -30,22 +30,18 @@ public final class TopicTags {
      * @throws AwsException if one is invalid, or the topic would have too many
      */
     public static TopicDefinition added(TopicDefinition definition, Map<String, String> added) {
-        added.forEach((key, value) -> {
-            checkText("keys", key, 1, Limits.MAX_TAG_KEY_CHARS);
-            checkText("values", value, 0, Limits.MAX_TAG_VALUE_CHARS);
-        });
+        TagRules.check(added, TopicTags::error);
         Map<String, String> tags = new HashMap<>(definition.tags());
         tags.putAll(added);
-        if (tags.size() > Limits.MAX_TAGS) {
+        if (tags.size() > TagRules.MAX_TAGS) {
             throw SnsError.TOO_MANY_TAGS.exception();
         }
         return definition.withTags(tags);
     }
 
-    /** Checks the length, and refuses U+0000, which the database cannot store. */
-    private static void checkText(String part, String text, int min, int max) {
-        if (text.length() < min || text.codePointCount(0, text.length()) > max || text.indexOf('\0') >= 0) {
-            throw SnsError.TAG_TEXT.exception(part, min, max);
-        }
+    private static AwsException error(TagRules.Violation violation) {
+        return violation.rule() == TagRules.Rule.CHARACTERS
+                ? SnsError.TAG_CHARACTERS.exception()
+                : SnsError.INVALID_TAG.exception(violation.message());
     }
 }

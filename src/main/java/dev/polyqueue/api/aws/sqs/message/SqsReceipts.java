@@ -19,15 +19,16 @@ public class SqsReceipts {
 
     /** Decodes a receipt handle, which must belong to this queue. */
     Receipt read(Queue queue, String handle) {
-        Receipt receipt = handles.decode(handle).orElseThrow(() -> SqsError.RECEIPT_HANDLE.exception(handle));
+        Receipt receipt = handles.decodeHex(handle).orElseThrow(() -> SqsError.RECEIPT_HANDLE.exception(handle));
         if (receipt.queueId() != queue.id()) {
             throw SqsError.RECEIPT_HANDLE_OF_OTHER_QUEUE.exception(handle);
         }
         return receipt;
     }
 
+    /** Hexadecimal, because AWS's extended client for Python cuts a handle at its last hyphen. */
     public String write(Receipt receipt) {
-        return handles.encode(receipt);
+        return handles.encodeHex(receipt);
     }
 
     /**

@@ -9,5 +9,5 @@ import org.jspecify.annotations.Nullable;
 record UntagQueueRequest(
         @Nullable String queueUrl,
 
-        @NotEmpty(message = "TAG_KEY_LENGTH") @QueryName("TagKey")
+        @NotEmpty(message = "NO_TAG_KEYS") @QueryName("TagKey")
         List<String> tagKeys) implements QueueRequest {}

@@ -12,7 +12,9 @@ import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.FunctionEndpoint.Invocation;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
@@ -144,9 +146,11 @@ class SqsEventIT {
     @Test
     @Contract(value = "3", evidence = Evidence.ASSUMED)
     void theHandlerCanDeleteAMessageWithItsReceiptHandle() {
+        List<String> handles = new CopyOnWriteArrayList<>();
         try (MappedQueue queue = MappedQueue.standard()) {
             queue.function.handling(invocation -> {
                 String handle = invocation.records().get(0).get("receiptHandle").asString();
+                handles.add(handle);
                 queue.aws.sqs.deleteMessage(
                         request -> request.queueUrl(queue.url()).receiptHandle(handle));
                 return Answer.error("Error", "the second failed");
@@ -157,6 +161,7 @@ class SqsEventIT {
             queue.awaitIdle();
 
             assertThat(queue.inFlight()).isEqualTo(1);
+            assertThat(handles).isNotEmpty().allMatch(handle -> handle.matches("[0-9a-f]+"));
         }
     }
 

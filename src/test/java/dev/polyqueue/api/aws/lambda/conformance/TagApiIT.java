@@ -66,6 +66,8 @@ class TagApiIT {
     void invalidTagsChangeNothing() {
         assertInvalid(() -> tag(Map.of("k".repeat(129), "")));
         assertInvalid(() -> tag(Map.of("key", "v".repeat(257))));
+        assertInvalid(() -> tag(Map.of("key", "a,b")));
+        assertInvalid(() -> tag(Map.of("aws:key", "")));
         assertInvalid(
                 () -> tag(IntStream.range(0, 50).boxed().collect(Collectors.toMap(String::valueOf, String::valueOf))));
 

@@ -76,6 +76,32 @@ class TagsIT {
     }
 
     @Test
+    @Contract(value = "2.3", evidence = Evidence.REPORTED)
+    void commasAndControlCharactersAreRefused() {
+        String text = "Tags Reason: The given tag(s) contain invalid characters";
+        for (Tag tag : List.of(tag("a,b", "v"), tag("k", "Monday, 14-Oct-19"), tag("k", "\u0001"), tag("k", "a\nb"))) {
+            assertInvalid(text, () -> add(tag("valid", "v"), tag));
+            assertInvalid(
+                    text,
+                    () -> sns.client.createTopic(request -> request.name("new").tags(tag)));
+        }
+        assertThat(tags()).isEmpty();
+        assertThat(sns.client.listTopics().topics()).hasSize(1);
+
+        add(tag("größe 1", "_.:/=+-@"));
+    }
+
+    @Test
+    @Contract("2.3")
+    void thePrefixAwsIsReserved() {
+        for (Tag tag : List.of(tag("aws:team", "v"), tag("k", "aws:shop"))) {
+            assertThatThrownBy(() -> add(tag))
+                    .hasMessageStartingWith("Invalid parameter: Tags Reason: ")
+                    .hasMessageContaining("'aws:'");
+        }
+    }
+
+    @Test
     @Contract("2.3")
     void keysAndValuesHaveLimitedLengths() {
         add(tag("k".repeat(128), "v".repeat(256)));

@@ -121,6 +121,23 @@ class SettleIT {
         assertThat(sqs.receive(queue)).isEmpty();
     }
 
+    /** AWS's extended client for Python cuts a handle at its last hyphen. */
+    @Test
+    @Contract(value = "5.2", evidence = Evidence.OBSERVED)
+    void receiptHandlesHaveNoHyphen() {
+        String standard = sqs.standard();
+        String fifo = sqs.fifo();
+        for (int i = 0; i < 20; i++) {
+            sqs.send(standard, "x");
+            sqs.sendToGroup(fifo, "~~~", "x" + i); // Base64 for URLs encodes this group with a hyphen
+            for (String queue : List.of(standard, fifo)) {
+                Message message = sqs.receiveOne(queue);
+                assertThat(message.receiptHandle()).matches("[A-Za-z0-9]+");
+                sqs.delete(queue, message);
+            }
+        }
+    }
+
     @Test
     @Contract(
             value = {"2.14", "5.2", "7.25"},

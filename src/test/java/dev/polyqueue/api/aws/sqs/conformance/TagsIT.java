@@ -116,7 +116,7 @@ class TagsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a,b", "R&D", "(x)", "*", "😀", "\u0000"})
+    @ValueSource(strings = {"a,b", "R&D", "(x)", "*", "😀", "\u0000", "a\nb"})
     void tagsWithOtherSymbolsAreRefused(String text) {
         String rule = " may only contain unicode letters, digits, whitespace, or one of these symbols: _ . : / = + - @";
 
