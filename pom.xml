@@ -214,7 +214,7 @@
       <artifactId>antlr4-runtime</artifactId>
       <version>${antlr.version}</version>
     </dependency>
-    <!-- checks and matches the conditions of SNS filter policies, as it does at AWS -->
+    <!-- checks the conditions of SNS's filter policies and Lambda's patterns, as it does at AWS -->
     <dependency>
       <groupId>software.amazon.event.ruler</groupId>
       <artifactId>event-ruler</artifactId>

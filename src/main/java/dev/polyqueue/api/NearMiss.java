@@ -17,6 +17,9 @@ public final class NearMiss {
     private static final int MAX_TYPOS = 2;
     private static final int CHARACTERS_PER_TYPO = 4;
 
+    /** Comparing two names takes quadratic time. */
+    private static final int MAX_COMPARED_NAME = 256;
+
     private NearMiss() {}
 
     /** A hint in the caller's own words. */
@@ -49,7 +52,11 @@ public final class NearMiss {
         return "the message has " + quote(String.join(", ", names));
     }
 
-    private static boolean isSpelledAlike(String name, String wanted) {
+    /** Whether a name could be a misspelling of the wanted one. */
+    public static boolean isSpelledAlike(String name, String wanted) {
+        if (Math.max(name.length(), wanted.length()) > MAX_COMPARED_NAME) {
+            return false;
+        }
         int typos = Math.min(MAX_TYPOS, wanted.length() / CHARACTERS_PER_TYPO);
         return new DamerauLevenshteinDistance(typos).apply(letters(name), letters(wanted)) >= 0;
     }

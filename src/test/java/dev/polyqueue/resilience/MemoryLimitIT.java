@@ -36,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.lambda.model.Filter;
 import software.amazon.awssdk.services.lambda.model.FunctionResponseType;
@@ -56,7 +58,6 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
-import software.amazon.awssdk.services.sqs.model.SqsException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A server with 256 MB of heap and messages of the largest size. The test tools are on, because their history takes memory too. */
@@ -286,7 +287,72 @@ class MemoryLimitIT {
         mappings.forEach(MemoryLimitIT::unmap);
     }
 
-    /** Each of these hundred patterns takes 3 MB once it is compiled. */
+    /** Bodies and an attribute of the largest size, as lists, wide and deep objects, and long names. */
+    @Test
+    void twentyPublishersOfAnyShapeOfJsonAreFiltered() {
+        String topic = createTopic("shapes", Map.of("MaximumMessageSize", "" + MIB));
+        String queueUrl = subscribeQueue(topic, "shapes", "MessageBody", "{\"kind\":[\"order\"]}");
+        subscribeQueue(topic, "shapes-nested", "MessageBody", "{\"list\":{\"a\":[2]}}");
+        subscribeQueue(topic, "shapes-attribute", "MessageAttributes", "{\"list\":[2]}");
+        String list = "[" + "{\"a\":[1]},".repeat(100_000) + "1]";
+        List<String> shapes = List.of(
+                "\"list\":" + list,
+                "\"list\":[" + join(130_000, "1%d") + "]",
+                join(80_000, "\"%d.\":1"),
+                "\"list\":[" + join(400, "{\"a\":".repeat(400) + "%d" + "}".repeat(400)) + "]",
+                join(2, "\"%d" + "a.".repeat(250_000) + "\":1"));
+        var attribute = software.amazon.awssdk.services.sns.model.MessageAttributeValue.builder()
+                .dataType("String.Array")
+                .stringValue(list)
+                .build();
+
+        assertThat(onEachClient(() -> {
+                    shapes.forEach(members -> unthrottled(
+                            () -> sns.publish(publish -> publish.topicArn(topic).message("{" + members + "}"))));
+                    unthrottled(() -> sns.publish(publish -> publish.topicArn(topic)
+                            .message("{\"kind\":\"order\"}")
+                            .messageAttributes(Map.of("list", attribute))));
+                }))
+                .succeedsWithin(MAX_WAIT);
+
+        await().until(() -> Clients.messagesIn(sqs, queueUrl) == CLIENTS);
+    }
+
+    /** As a tree for each {@code $or} branch, or as a state machine, each of these policies takes 15 MB or more. */
+    @Test
+    void theFilterPoliciesOfSubscriptionsDoNotFillTheHeap() {
+        String topic = createTopic("policies", Map.of());
+        String paths = join(4, "\"%d" + ".a".repeat(149) + "\":[1]");
+        List<String> queueUrls = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            String branches = "{" + paths + ",\"$or\":[" + join(150, "{\"k" + i + "\":[%d]}") + "]}";
+            String text = "{\"k\":[{\"equals-ignore-case\":\"" + i + "é".repeat(100_000) + "\"}]}";
+            queueUrls.add(subscribeQueue(topic, "branches-" + i, "MessageBody", branches));
+            subscribeQueue(topic, "text-" + i, "MessageBody", text);
+        }
+
+        publish(topic, "{" + paths + ",\"k7\":149}");
+
+        await().until(() -> Clients.messagesIn(sqs, queueUrls.get(7)) == 1);
+        assertThat(Clients.messagesIn(sqs, queueUrls.get(8))).isZero();
+    }
+
+    /** Returns the URL of the new queue. */
+    private static String subscribeQueue(String topic, String name, String scope, String policy) {
+        String queueUrl = Clients.createQueue(sqs, name);
+        sns.subscribe(subscribe -> subscribe
+                .topicArn(topic)
+                .protocol("sqs")
+                .endpoint(arn(queueUrl))
+                .attributes(Map.of("RawMessageDelivery", "true", "FilterPolicyScope", scope, "FilterPolicy", policy)));
+        return queueUrl;
+    }
+
+    private static String join(int count, String format) {
+        return IntStream.range(0, count).mapToObj(format::formatted).collect(Collectors.joining(","));
+    }
+
+    /** As a state machine, each of these hundred patterns takes 3 MB. */
     @Test
     void theFiltersOfMappingsDoNotFillTheHeap() {
         String queueUrl = Clients.createQueue(sqs, "filtered");
@@ -305,7 +371,9 @@ class MemoryLimitIT {
                     .uuid());
         }
 
-        send(sqs, queueUrl, "{}");
+        for (int i = 0; i < BATCH; i++) {
+            send(sqs, queueUrl, "{\"list\":[" + "{\"a\":[1]},".repeat(100_000) + "1]}");
+        }
 
         await().atMost(MAX_WAIT).until(() -> Clients.messagesIn(sqs, queueUrl) == 0);
         mappings.forEach(MemoryLimitIT::unmap);
@@ -624,7 +692,7 @@ class MemoryLimitIT {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(250))
                 .ignoreExceptionsMatching(
-                        failure -> failure instanceof SqsException error && error.isThrottlingException())
+                        failure -> failure instanceof AwsServiceException error && error.isThrottlingException())
                 .until(call::get, result -> true);
     }
 

@@ -1,7 +1,6 @@
 package dev.polyqueue.api.aws.filter;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,68 +19,24 @@ sealed interface Clause {
 
     long complexity();
 
-    /** The number of {@link #alternatives()}, which may be too many to list. */
+    /** The number of combinations of {@code $or} branches. Each is an alternative: a set of keys that must all match. */
     long alternativeCount();
 
     Stream<Key> keys();
 
-    /** The alternative ways to match, each a map from path to key. */
-    List<Map<String, Key>> alternatives();
-
-    /** @throws InvalidPatternException if the syntax is wrong */
-    static Clause parse(JsonNode policy) {
-        if (!policy.isObject()) {
-            throw new InvalidPatternException("Filter is not an object");
-        }
-        return parse(policy, List.of(), 1);
-    }
-
-    /**
-     * @param level the object's nesting depth
-     */
-    private static Clause parse(JsonNode object, List<String> parents, int level) {
-        if (level > EventPattern.MAX_DEPTH) {
-            throw InvalidPatternException.tooComplex();
-        }
-        if (object.isEmpty()) {
-            throw new InvalidPatternException("Empty objects are not allowed");
-        }
-        List<Clause> clauses = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> member : object.properties()) {
-            JsonNode value = member.getValue();
-            List<String> names = new ArrayList<>(parents);
-            names.add(member.getKey());
-            if (AnyOf.isOperator(member.getKey(), value)) {
-                clauses.add(new AnyOf(value.valueStream()
-                        .map(branch -> parse(branch, parents, level + 1))
-                        .toList()));
-            } else if (value.isObject()) {
-                clauses.add(parse(value, names, level + 1));
-            } else if (value.isArray()) {
-                clauses.add(new Key(names, new Conditions(value)));
-            } else {
-                throw new InvalidPatternException("\"" + member.getKey() + "\" must be an object or an array");
-            }
-        }
-        return new AllOf(clauses);
-    }
+    /** Adds the keys of one alternative, counted from 0. If a path occurs twice, the last wins, as in Event Ruler. */
+    void collect(long alternative, Map<PathNode, Key> keys);
 
     private static long bounded(Stream<Long> measures, LongBinaryOperator operator) {
         return measures.reduce((a, b) -> Math.min(MAX_MEASURE, operator.applyAsLong(a, b)))
                 .orElseThrow();
     }
 
-    /** @param names the member names that lead to the conditions, from the top; they may contain dots */
-    record Key(List<String> names, Conditions conditions) implements Clause {
-
-        String path() {
-            return String.join(".", names);
-        }
-
-        /** The path, split at its dots. */
-        List<String> steps() {
-            return List.of(path().split("\\.", -1));
-        }
+    /**
+     * @param nesting 1 at the top. Dots in names do not count
+     * @param alternatives those that the key belongs to; filled while the pattern is compiled
+     */
+    record Key(PathNode path, int nesting, Conditions conditions, BitSet alternatives) implements Clause {
 
         @Override
         public long keyCount() {
@@ -90,7 +45,7 @@ sealed interface Clause {
 
         @Override
         public long complexity() {
-            return (long) conditions.size() * names.size();
+            return (long) conditions.size() * nesting;
         }
 
         @Override
@@ -104,13 +59,17 @@ sealed interface Clause {
         }
 
         @Override
-        public List<Map<String, Key>> alternatives() {
-            return List.of(Map.of(path(), this));
+        public void collect(long alternative, Map<PathNode, Key> keys) {
+            keys.put(path, this);
         }
     }
 
     /** The members of an object. */
-    record AllOf(List<Clause> clauses) implements Clause {
+    record AllOf(List<Clause> clauses, long alternativeCount) implements Clause {
+
+        AllOf(List<Clause> clauses) {
+            this(clauses, bounded(clauses.stream().map(Clause::alternativeCount), (a, b) -> a * b));
+        }
 
         @Override
         public long keyCount() {
@@ -123,39 +82,29 @@ sealed interface Clause {
         }
 
         @Override
-        public long alternativeCount() {
-            return bounded(clauses.stream().map(Clause::alternativeCount), (a, b) -> a * b);
-        }
-
-        @Override
         public Stream<Key> keys() {
             return clauses.stream().flatMap(Clause::keys);
         }
 
-        /** If a key occurs twice, the last one wins, as in Event Ruler. */
         @Override
-        public List<Map<String, Key>> alternatives() {
-            List<Map<String, Key>> combinations = List.of(Map.of());
+        public void collect(long alternative, Map<PathNode, Key> keys) {
+            long rest = alternative;
             for (Clause clause : clauses) {
-                List<Map<String, Key>> extended = new ArrayList<>();
-                for (Map<String, Key> addition : clause.alternatives()) {
-                    for (Map<String, Key> combination : combinations) {
-                        Map<String, Key> both = new LinkedHashMap<>(combination);
-                        both.putAll(addition);
-                        extended.add(both);
-                    }
-                }
-                combinations = extended;
+                clause.collect(rest % clause.alternativeCount(), keys);
+                rest /= clause.alternativeCount();
             }
-            return combinations;
         }
     }
 
     /** The branches of {@code $or}. */
-    record AnyOf(List<Clause> branches) implements Clause {
+    record AnyOf(List<Clause> branches, long alternativeCount) implements Clause {
 
         private static final Set<String> OPERATORS = Set.of(
                 "anything-but", "cidr", "equals-ignore-case", "exists", "numeric", "prefix", "suffix", "wildcard");
+
+        AnyOf(List<Clause> branches) {
+            this(branches, bounded(branches.stream().map(Clause::alternativeCount), Long::sum));
+        }
 
         static boolean isOperator(String name, JsonNode value) {
             return name.equals("$or")
@@ -177,20 +126,20 @@ sealed interface Clause {
         }
 
         @Override
-        public long alternativeCount() {
-            return bounded(branches.stream().map(Clause::alternativeCount), Long::sum);
-        }
-
-        @Override
         public Stream<Key> keys() {
             return branches.stream().flatMap(Clause::keys);
         }
 
         @Override
-        public List<Map<String, Key>> alternatives() {
-            return branches.stream()
-                    .flatMap(branch -> branch.alternatives().stream())
-                    .toList();
+        public void collect(long alternative, Map<PathNode, Key> keys) {
+            long rest = alternative;
+            for (Clause branch : branches) {
+                if (rest < branch.alternativeCount()) {
+                    branch.collect(rest, keys);
+                    return;
+                }
+                rest -= branch.alternativeCount();
+            }
         }
     }
 }

@@ -1,16 +1,18 @@
 package dev.polyqueue.api.aws.filter;
 
 import dev.polyqueue.api.NearMiss;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
-import org.springframework.util.function.SingletonSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.commons.lang3.Strings;
+import org.springframework.security.web.util.matcher.IpAddressMatcher;
 import software.amazon.event.ruler.JsonRuleCompiler;
-import software.amazon.event.ruler.Machine;
 import tools.jackson.databind.JsonNode;
 
 /** The conditions of one key of a policy, of which one must hold (SNS contract sections 6.1, 6.2). */
@@ -18,51 +20,55 @@ final class Conditions {
 
     private static final String EXISTS = "exists";
     private static final String ANYTHING_BUT = "anything-but";
+    private static final String CIDR = "cidr";
+    private static final String IGNORE_CASE = "equals-ignore-case";
     private static final String WILDCARD = "wildcard";
     private static final int MAX_WILDCARDS = 3;
-    private static final int MAX_COMPARED_VALUES = 10;
+    private static final int MAX_NETWORK_LENGTH = 64;
+    private static final String OCTET = "(?:25[0-5]|2[0-4][0-9]|[01]?[0-9]?[0-9])";
 
-    /** The name of the only field in the rules and events that Event Ruler gets. */
-    private static final String FIELD = "v";
+    /** Java would look up any other text in the DNS. */
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?:" + OCTET + "\\.){3}" + OCTET + "|[0-9a-fA-F]{0,4}:[0-9a-fA-F:]{1,38}");
 
     private final JsonNode array;
     private final boolean acceptsAbsence;
-
-    /** The compiled matcher. It can be large, so it is built only after the limits have been checked. */
-    private final SingletonSupplier<Predicate<String>> accepts;
+    private final Predicate<Value> accepts;
 
     /** @throws InvalidPatternException if a condition is malformed */
-    Conditions(JsonNode array) {
-        array.forEach(Conditions::refuseEventBridgeOperators);
-        String problem = JsonRuleCompiler.check(rule(array.toString()));
-        if (problem != null) {
-            throw new InvalidPatternException(problem.replaceFirst("(?s)\n at \\[Source.*", ""));
-        }
+    Conditions(JsonNode array, Dialect dialect) {
+        array.forEach(dialect::checkCondition);
+        checkSyntax(array);
         this.array = array;
         this.acceptsAbsence = array.valueStream()
                 .anyMatch(condition ->
                         condition.has(EXISTS) && !condition.path(EXISTS).booleanValue());
-        this.accepts = SingletonSupplier.of(() -> anyOf(array.valueStream().toList()));
+        this.accepts = anyOf(array.valueStream().toList(), dialect);
     }
 
-    /** Builds the matchers now, so that no publish waits for them or finds that they cannot be built. */
-    void compile() {
-        accepts.obtain();
-    }
-
-    /** @param values as in {@link Element#values()} */
-    Match match(Set<String> values, FilterDeadline deadline) {
-        if (values.isEmpty()) {
-            return acceptsAbsence ? Match.BY_ABSENCE : Match.NONE;
-        }
-        Predicate<String> test = accepts.obtain();
-        for (String value : values) {
-            deadline.check();
-            if (test.test(value)) {
-                return Match.BY_VALUE;
+    /** Keeps long strings from Event Ruler, which takes quadratic time to decide whether one is an IP address. */
+    private static void checkSyntax(JsonNode array) {
+        for (JsonNode condition : array) {
+            JsonNode network = condition.path(CIDR);
+            if (network.isString() && network.stringValue().length() > MAX_NETWORK_LENGTH) {
+                throw malformedNetwork(network.stringValue());
             }
         }
-        return Match.NONE;
+        String problem = JsonRuleCompiler.check(array.valueStream()
+                .map(condition -> condition.isString() ? "\"\"" : condition.toString())
+                .collect(Collectors.joining(",", "{\"key\":[", "]}")));
+        if (problem != null) {
+            throw new InvalidPatternException(problem.replaceFirst("(?s)\n at \\[Source.*", ""));
+        }
+    }
+
+    boolean accepts(Value value) {
+        return accepts.test(value);
+    }
+
+    /** Whether the key matches if the document has no value for it. */
+    boolean acceptsAbsence() {
+        return acceptsAbsence;
     }
 
     /** Whether only a number can match. */
@@ -75,23 +81,20 @@ final class Conditions {
         return array.valueStream().allMatch(JsonNode::isString);
     }
 
-    /** The {@link NearMiss} hint for the first of a few strings that almost meets a condition; empty if none does. */
-    String nearMiss(Set<String> values) {
-        return values.stream()
-                .filter(value -> value.startsWith("\""))
-                .limit(MAX_COMPARED_VALUES)
-                .map(value -> value.substring(1, value.length() - 1))
-                .flatMap(text -> array.valueStream().map(condition -> nearMiss(text, condition)))
+    /** The {@link NearMiss} hint for a string that almost meets a condition; empty if it does not. */
+    String nearMiss(String text) {
+        return array.valueStream()
+                .map(condition -> nearMiss(text, condition))
                 .filter(hint -> !hint.isEmpty())
                 .findFirst()
                 .orElse("");
     }
 
     private static String nearMiss(String text, JsonNode condition) {
-        if (condition.has("prefix")) {
+        if (condition.path("prefix").isString()) {
             return NearMiss.ofPrefix(text, condition.path("prefix").stringValue());
         }
-        if (condition.has("suffix")) {
+        if (condition.path("suffix").isString()) {
             return NearMiss.ofSuffix(text, condition.path("suffix").stringValue());
         }
         return condition.isString() ? NearMiss.ofValue(text, condition.stringValue()) : "";
@@ -128,85 +131,115 @@ final class Conditions {
         return array.toString();
     }
 
-    /** Gives each operator its own Event Ruler machine, because operators interfere with each other in a shared one. */
-    private static Predicate<String> anyOf(List<JsonNode> conditions) {
-        List<Predicate<String>> tests = new ArrayList<>();
+    private static Predicate<Value> anyOf(List<JsonNode> conditions, Dialect dialect) {
+        List<Predicate<Value>> tests = new ArrayList<>();
         Set<String> strings = new HashSet<>();
-        List<JsonNode> otherValues = new ArrayList<>();
+        Set<String> otherValues = new HashSet<>();
         for (JsonNode condition : conditions) {
             if (condition.isObject()) {
-                tests.add(operator(condition));
+                tests.add(operator(condition, dialect));
             } else if (condition.isString()) {
-                strings.add('"' + condition.stringValue() + '"');
+                strings.add(condition.stringValue());
             } else {
-                otherValues.add(condition);
+                String text = condition.toString();
+                otherValues.add(condition.isNumber() ? Value.ofNumber(text).canonical() : text);
             }
         }
         if (!strings.isEmpty()) {
-            tests.add(strings::contains); // a machine needs far more time and memory than a set
+            tests.add(forStrings(strings::contains));
         }
         if (!otherValues.isEmpty()) {
-            tests.add(machine(otherValues));
+            tests.add(value -> !value.isString() && otherValues.contains(value.canonical()));
         }
-        return tests.stream().reduce(Predicate::or).orElseThrow();
+        return any(tests);
     }
 
-    private static Predicate<String> operator(JsonNode condition) {
-        Map.Entry<String, JsonNode> operator = condition.properties().iterator().next();
-        JsonNode operand = operator.getValue();
-        return switch (operator.getKey()) {
-            case EXISTS -> value -> operand.booleanValue() && !value.equals("null") && !value.equals("\"\"");
-            // Event Ruler's own anything-but takes quadratic time in the length of the list
-            case ANYTHING_BUT ->
-                anyOf(operand.isArray() ? operand.valueStream().toList() : List.of(operand))
-                        .negate();
-            case WILDCARD -> {
-                Wildcard pattern = Wildcard.parse(operand.stringValue());
-                yield forStrings(value -> pattern.matches(value.substring(1, value.length() - 1)));
+    private static Predicate<Value> any(List<Predicate<Value>> tests) {
+        return value -> {
+            for (Predicate<Value> test : tests) {
+                if (test.test(value)) {
+                    return true;
+                }
             }
-            case "numeric" -> machine(List.of(condition));
-            default -> forStrings(machine(List.of(condition)));
+            return false;
         };
     }
 
-    /** Applies a test to strings only, because Event Ruler mistakes some numbers for IP addresses. */
-    private static Predicate<String> forStrings(Predicate<String> test) {
-        return value -> value.startsWith("\"") && test.test(value);
-    }
-
-    private static Predicate<String> machine(List<JsonNode> conditions) {
-        Machine machine = Machine.builder().build();
-        try {
-            machine.addRule(FIELD, rule(conditions.toString()));
-        } catch (IOException | RuntimeException e) {
-            throw new InvalidPatternException(String.valueOf(e.getMessage()));
-        }
-        return value -> !machine.rulesForEvent(new String[] {FIELD, value}).isEmpty();
-    }
-
-    private static String rule(String conditions) {
-        return "{\"" + FIELD + "\":" + conditions + "}";
-    }
-
-    /** Refuses the operators that Event Ruler supports for EventBridge but SNS lacks (SNS contract section 6.3). */
-    private static void refuseEventBridgeOperators(JsonNode condition) {
-        if (condition.has("exactly")) {
-            throw new InvalidPatternException("Unrecognized match type exactly");
-        }
-        requireStrings(condition);
-        JsonNode negated = condition.path(ANYTHING_BUT);
-        if (negated.has("equals-ignore-case")) {
-            throw new InvalidPatternException("Unsupported anything-but pattern: equals-ignore-case");
-        }
-        requireStrings(negated);
-    }
-
-    private static void requireStrings(JsonNode condition) {
-        for (Map.Entry<String, JsonNode> operator : condition.properties()) {
-            if (Set.of("prefix", "suffix", WILDCARD).contains(operator.getKey())
-                    && !operator.getValue().isString()) {
-                throw new InvalidPatternException(operator.getKey() + " match pattern must be a string");
+    /** @param condition an object with one member, whose syntax is right */
+    private static Predicate<Value> operator(JsonNode condition, Dialect dialect) {
+        Map.Entry<String, JsonNode> operator = condition.properties().iterator().next();
+        JsonNode operand = operator.getValue();
+        return switch (operator.getKey()) {
+            case EXISTS -> value -> operand.booleanValue() && (dialect.emptyValuesExist() || !value.isNullOrEmpty());
+            case ANYTHING_BUT -> anyOf(oneOrMany(operand), dialect).negate();
+            case "numeric" -> {
+                DoublePredicate range = range(operand);
+                yield value -> range.test(value.number());
             }
+            // Within anything-but, the operand may be a list
+            default ->
+                any(oneOrMany(operand).stream()
+                        .map(each -> forStrings(stringOperator(operator.getKey(), each)))
+                        .toList());
+        };
+    }
+
+    private static List<JsonNode> oneOrMany(JsonNode operand) {
+        return operand.isArray() ? operand.valueStream().toList() : List.of(operand);
+    }
+
+    private static Predicate<Value> forStrings(Predicate<String> test) {
+        return value -> value.isString() && test.test(value.text());
+    }
+
+    private static Predicate<String> stringOperator(String name, JsonNode operand) {
+        Strings strings = operand.has(IGNORE_CASE) ? Strings.CI : Strings.CS;
+        String text = (operand.has(IGNORE_CASE) ? operand.path(IGNORE_CASE) : operand).stringValue();
+        return switch (name) {
+            case "exactly" -> text::equals;
+            case IGNORE_CASE -> text::equalsIgnoreCase;
+            case "prefix" -> value -> strings.startsWith(value, text);
+            case "suffix" -> value -> strings.endsWith(value, text);
+            case WILDCARD -> Wildcard.parse(text)::matches;
+            case CIDR -> network(text);
+            default -> throw new InvalidPatternException("Unrecognized match type " + name);
+        };
+    }
+
+    /** @param terms one or two pairs of a comparison and a number. NaN fails every comparison */
+    private static DoublePredicate range(JsonNode terms) {
+        DoublePredicate range = number -> true;
+        for (int i = 0; i < terms.size(); i += 2) {
+            double bound = Value.ofNumber(terms.path(i + 1).toString()).number();
+            DoublePredicate comparison = switch (terms.path(i).stringValue()) {
+                case "<" -> number -> number < bound;
+                case "<=" -> number -> number <= bound;
+                case ">" -> number -> number > bound;
+                case ">=" -> number -> number >= bound;
+                default -> number -> number == bound;
+            };
+            range = range.and(comparison);
         }
+        return range;
+    }
+
+    private static Predicate<String> network(String cidr) {
+        IpAddressMatcher network;
+        try {
+            network = new IpAddressMatcher(cidr);
+        } catch (IllegalArgumentException malformed) {
+            throw malformedNetwork(cidr);
+        }
+        return text -> {
+            try {
+                return ADDRESS.matcher(text).matches() && network.matches(text);
+            } catch (IllegalArgumentException noAddress) {
+                return false;
+            }
+        };
+    }
+
+    private static InvalidPatternException malformedNetwork(String cidr) {
+        return new InvalidPatternException("Nonstandard IP address: " + NearMiss.quote(cidr));
     }
 }

@@ -1,182 +1,189 @@
 package dev.polyqueue.api.aws.filter;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Everything that a document has under one key (SNS contract section 6.1). Arrays within arrays are flattened, and a
- * dot in a name counts as nesting, so one key can have values, members and array items at once.
+ * A document, or a part of one. JSON stays text and is parsed again for each visitor, because a tree can take forty
+ * times the memory. Thread-safe.
  */
 public final class Element {
 
-    static final Element ABSENT = new Element(Set.of(), List.of(), List.of());
+    /** Event Ruler's limit. The parser needs memory for each level. */
+    private static final int MAX_NESTING = 1_000;
 
-    private static final JsonFactory JSON = new JsonFactory();
+    /** The message's size limits names and numbers. Canonicalizing names would collect them all in a table. */
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_NESTING)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
-    private record Member(String name, Element element) {}
+    private final BiConsumer<Visitor, FilterDeadline> content;
+    private final List<String> names;
 
-    private final Set<String> values;
-    private final List<Member> members;
-    private final List<Element> items;
-
-    /** Built on first use: most of a large document is never looked at. */
-    private volatile @Nullable Map<String, Element> byName;
-
-    private Element(Set<String> values, List<Member> members, List<Element> items) {
-        this.values = values;
-        this.members = members;
-        this.items = items;
+    private Element(BiConsumer<Visitor, FilterDeadline> content, List<String> names) {
+        this.content = content;
+        this.names = names;
     }
 
-    /** Parses a document; empty if it is not a JSON object. */
-    public static Optional<Element> parseObject(String text) {
-        return parse(text, JsonToken.START_OBJECT);
+    /** Empty if the text is not a JSON object. */
+    public static Optional<Element> ofObject(String json) {
+        return ofJson(json, JsonToken.START_OBJECT);
     }
 
     /** Empty if the text is not a JSON array. */
-    public static Optional<Element> parseArray(String text) {
-        return parse(text, JsonToken.START_ARRAY);
+    public static Optional<Element> ofArray(String json) {
+        return ofJson(json, JsonToken.START_ARRAY);
     }
 
     public static Element ofString(String value) {
-        return scalar(quoted(value));
+        return ofValue(Value.ofString(value));
     }
 
     /** @param value as in JSON */
     public static Element ofNumber(String value) {
-        return scalar(value);
+        return ofValue(Value.ofNumber(value));
     }
 
     public static Element ofMembers(Map<String, Element> members) {
-        return object(members.entrySet().stream()
-                .map(member -> new Member(member.getKey(), member.getValue()))
-                .toList());
-    }
-
-    /** A copy of this object in which a member has another value. */
-    public Element with(String name, Element value) {
-        return object(members.stream()
-                .map(member -> member.name().equals(name) ? new Member(name, value) : member)
-                .toList());
+        return new Element(
+                (visitor, deadline) -> members.forEach((name, element) -> element.showAs(name, visitor, deadline)),
+                List.copyOf(members.keySet()));
     }
 
     /**
-     * The distinct values that are neither objects nor arrays, in Event Ruler's form: strings between quotes but not
-     * escaped, everything else as in JSON.
+     * A JSON object in which one member has another value.
+     *
+     * @param json must be valid
      */
-    Set<String> values() {
-        return values;
+    public static Element replacing(String json, String name, Element value) {
+        return new Element(
+                (visitor, deadline) -> {
+                    try (JsonParser parser = parser(json)) {
+                        parser.nextToken();
+                        readMembers(parser, name, visitor, deadline);
+                    }
+                    value.showAs(name, visitor, deadline);
+                },
+                List.of());
     }
 
-    /** The objects in the array under this key. */
-    List<Element> items() {
-        return items;
+    /** @throws FilterDeadline.ExceededException if the time is up */
+    void showTo(Visitor visitor, FilterDeadline deadline) {
+        deadline.check();
+        content.accept(visitor, deadline);
     }
 
-    /** The names of the object's members, as they were written. */
+    /** The names that were given to {@link #ofMembers}; empty for any other element. */
     List<String> names() {
-        return members.stream().map(Member::name).toList();
+        return names;
     }
 
-    /** @param name without dots */
-    Element member(String name) {
-        if (members.isEmpty()) {
-            return ABSENT;
+    private void showAs(String name, Visitor parent, FilterDeadline deadline) {
+        Visitor visitor = descend(parent, name);
+        if (visitor != null) {
+            showTo(visitor, deadline);
         }
-        Map<String, Element> index = byName;
-        if (index == null) {
-            index = index();
-            byName = index;
-        }
-        return index.getOrDefault(name, ABSENT);
     }
 
-    private Map<String, Element> index() {
-        Map<String, List<Element>> parts = new HashMap<>();
-        for (Member member : members) {
-            int dot = member.name().indexOf('.');
-            String first = dot < 0 ? member.name() : member.name().substring(0, dot);
-            Element element = dot < 0
-                    ? member.element()
-                    : object(List.of(new Member(member.name().substring(dot + 1), member.element())));
-            parts.computeIfAbsent(first, name -> new ArrayList<>(1)).add(element);
-        }
-        Map<String, Element> index = new HashMap<>();
-        parts.forEach((name, elements) -> index.put(name, elements.size() == 1 ? elements.get(0) : merge(elements)));
-        return index;
+    private static Element ofValue(Value value) {
+        return new Element((visitor, deadline) -> visitor.value(value), List.of());
     }
 
-    private static Element merge(List<Element> elements) {
-        Element merged = new Element(new LinkedHashSet<>(), new ArrayList<>(), new ArrayList<>());
-        for (Element element : elements) {
-            merged.values.addAll(element.values);
-            merged.members.addAll(element.members);
-            merged.items.addAll(element.items);
-        }
-        return merged;
-    }
-
-    private static Optional<Element> parse(String text, JsonToken start) {
-        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
-            if (parser.nextToken() != start) {
-                return Optional.empty();
-            }
-            Element element = read(parser);
-            return parser.nextToken() == null ? Optional.of(element) : Optional.empty();
-        } catch (JacksonException notJson) {
+    private static Optional<Element> ofJson(String json, JsonToken start) {
+        if (!isJson(json, start)) {
             return Optional.empty();
         }
+        return Optional.of(new Element(
+                (visitor, deadline) -> {
+                    try (JsonParser parser = parser(json)) {
+                        parser.nextToken();
+                        read(parser, visitor, deadline);
+                    }
+                },
+                List.of()));
     }
 
-    private static Element read(JsonParser parser) {
-        if (parser.isExpectedStartObjectToken()) {
-            List<Member> members = new ArrayList<>();
-            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-                parser.nextToken();
-                members.add(new Member(name, read(parser)));
-            }
-            return object(members);
+    private static boolean isJson(String text, JsonToken start) {
+        try (JsonParser parser = parser(text)) {
+            return parser.nextToken() == start && parser.skipChildren().nextToken() == null;
+        } catch (JacksonException notJson) {
+            return false;
         }
-        return parser.isExpectedStartArrayToken() ? readArray(parser) : scalar(value(parser));
     }
 
-    private static Element readArray(JsonParser parser) {
-        Element array = new Element(new LinkedHashSet<>(), List.of(), new ArrayList<>());
+    private static JsonParser parser(String json) {
+        return JSON.createParser(ObjectReadContext.empty(), json);
+    }
+
+    /** Recurses only as deep as the visitor's paths go. */
+    private static void read(JsonParser parser, Visitor visitor, FilterDeadline deadline) {
+        if (parser.isExpectedStartObjectToken()) {
+            readMembers(parser, null, visitor, deadline);
+        } else if (parser.isExpectedStartArrayToken()) {
+            readArray(parser, visitor, deadline);
+        } else {
+            visitor.value(value(parser));
+        }
+    }
+
+    private static void readMembers(
+            JsonParser parser, @Nullable String skipped, Visitor parent, FilterDeadline deadline) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            deadline.check();
+            Visitor visitor = name.equals(skipped) ? null : descend(parent, name);
+            parser.nextToken();
+            if (visitor == null) {
+                parser.skipChildren();
+            } else {
+                read(parser, visitor, deadline);
+            }
+        }
+    }
+
+    private static void readArray(JsonParser parser, Visitor visitor, FilterDeadline deadline) {
         for (int depth = 1; depth > 0; ) {
+            deadline.check();
             switch (parser.nextToken()) {
                 case START_ARRAY -> depth++;
                 case END_ARRAY -> depth--;
-                case START_OBJECT -> array.items.add(read(parser));
-                default -> array.values.add(value(parser));
+                case START_OBJECT -> visitor.item(item -> readMembers(parser, null, item, deadline));
+                default -> visitor.value(value(parser));
             }
         }
-        return array;
     }
 
-    private static String value(JsonParser parser) {
-        return parser.hasToken(JsonToken.VALUE_STRING) ? quoted(parser.getString()) : parser.getString();
+    /** Follows the parts of a dotted name. */
+    private static @Nullable Visitor descend(Visitor parent, String name) {
+        Visitor visitor = parent;
+        for (int start = 0; visitor != null && start <= name.length(); ) {
+            int dot = name.indexOf('.', start);
+            int end = dot < 0 ? name.length() : dot;
+            visitor = visitor.member(name.substring(start, end));
+            start = end + 1;
+        }
+        return visitor;
     }
 
-    private static String quoted(String text) {
-        return '"' + text + '"';
-    }
-
-    private static Element scalar(String value) {
-        return new Element(Set.of(value), List.of(), List.of());
-    }
-
-    private static Element object(List<Member> members) {
-        return members.isEmpty() ? ABSENT : new Element(Set.of(), members, List.of());
+    private static Value value(JsonParser parser) {
+        return switch (parser.currentToken()) {
+            case VALUE_STRING -> Value.ofString(parser.getString());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Value.ofNumber(parser.getString());
+            default -> Value.ofKeyword(parser.getString());
+        };
     }
 }

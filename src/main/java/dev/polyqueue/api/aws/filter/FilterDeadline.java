@@ -23,7 +23,7 @@ public final class FilterDeadline {
     private boolean started;
     private long startNanos;
 
-    /** @param timeout counts from the first step of matching, and so leaves out the compilation of the policies */
+    /** @param timeout counts from the first step of matching */
     public FilterDeadline(Duration timeout) {
         this.timeout = timeout;
     }

@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A pattern in which {@code *} stands for any run of characters. It is matched here because Event Ruler can take
- * seconds on a long text.
+ * A pattern in which {@code *} stands for any run of characters.
  *
  * @param parts the texts before, between and after the wildcards
  */
@@ -25,7 +24,7 @@ record Wildcard(List<String> parts) {
             }
         }
         parts.add(part.toString());
-        return new Wildcard(parts);
+        return new Wildcard(List.copyOf(parts));
     }
 
     int wildcards() {

@@ -1,79 +1,62 @@
 package dev.polyqueue.api.aws.lambda.filter;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.polyqueue.api.aws.filter.Dialect;
 import dev.polyqueue.api.aws.filter.Element;
 import dev.polyqueue.api.aws.filter.EventPattern;
 import dev.polyqueue.api.aws.filter.FilterDeadline;
 import dev.polyqueue.api.aws.filter.InvalidPatternException;
 import dev.polyqueue.api.aws.protocol.Json;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** The compiled {@code FilterCriteria} of a mapping (contract section 4). Thread-safe. */
+/** A mapping's {@code FilterCriteria} (contract section 4). Thread-safe. */
 public final class MessageFilter {
 
     private static final String BODY = "body";
-    private static final int MAX_CACHED_PATTERNS = 2_000;
 
-    /** About a megabyte. Without a limit, the combinations of {@code $or} in one pattern can fill any heap. */
-    private static final int MAX_NODES = 5_000;
-
-    /** @param body the pattern's member of that name, which decides whether JSON or other bodies can match */
-    private record Filter(EventPattern pattern, JsonNode body) {
-
-        boolean accepts(boolean jsonBody) {
-            return jsonBody ? !body.isArray() : !body.isObject();
-        }
-    }
-
-    /**
-     * Compiled patterns by their text. The values are soft, and no mapping keeps one, because a pattern of a few
-     * kilobytes can take many megabytes.
-     */
-    private static final LoadingCache<String, Filter> COMPILED = Caffeine.newBuilder()
-            .maximumSize(MAX_CACHED_PATTERNS)
-            .softValues()
-            .executor(Runnable::run)
-            .build(MessageFilter::compile);
+    /** Lambda's patterns are EventBridge's, so they have no rules of their own. */
+    private static final Dialect EVENT_BRIDGE = MessageFilter::read;
 
     private final List<String> patterns;
     private final List<String> otherKeys;
+    private final @Nullable String defect;
 
-    private MessageFilter(List<String> patterns) {
+    private MessageFilter(List<String> patterns, Set<String> otherKeys, @Nullable String defect) {
         this.patterns = List.copyOf(patterns);
-        this.otherKeys = patterns.stream()
-                .map(COMPILED::get)
-                .flatMap(filter -> filter.pattern().members().stream())
-                .filter(name -> !name.equals(BODY))
-                .distinct()
-                .sorted()
-                .toList();
+        this.otherKeys = List.copyOf(otherKeys);
+        this.defect = defect;
     }
 
-    /**
-     * @param patterns JSON texts, whose number and length the caller has limited
-     * @throws InvalidPatternException if one is not a valid pattern
-     */
+    /** @param patterns JSON texts, whose number and length the caller has limited. See {@link #defect} for invalid ones */
     public static MessageFilter compile(List<String> patterns) {
-        return new MessageFilter(patterns);
+        Set<String> keys = new TreeSet<>();
+        try {
+            patterns.forEach(
+                    text -> keys.addAll(EventPattern.of(text, EVENT_BRIDGE).members()));
+        } catch (InvalidPatternException invalid) {
+            return new MessageFilter(patterns, Set.of(), invalid.reason());
+        }
+        keys.remove(BODY);
+        return new MessageFilter(patterns, keys, null);
     }
 
-    private static Filter compile(String text) {
+    private static JsonNode read(String text) {
         try {
-            JsonNode json = Json.readTree(text);
-            return new Filter(EventPattern.compile(json, MessageFilter::checkSize), json.path(BODY));
+            return Json.readTree(text);
         } catch (JacksonException e) {
             throw new InvalidPatternException("Filter is not valid JSON");
         }
     }
 
-    private static void checkSize(EventPattern.Size size) {
-        if (size.nodes() > MAX_NODES) {
-            throw InvalidPatternException.tooComplex();
-        }
+    /** Why a pattern is invalid; empty if all are valid. A stored one can be invalid if another version has accepted it. */
+    public Optional<String> defect() {
+        return Optional.ofNullable(defect);
     }
 
     /** Whether there are no patterns, so that every message passes. */
@@ -87,18 +70,25 @@ public final class MessageFilter {
     }
 
     /**
-     * Whether one of the patterns matches a message.
+     * Whether one of the patterns matches a message. The filter must have no {@link #defect}.
      *
      * @param record its record in the event, a JSON object
      * @throws FilterDeadline.ExceededException if the time is up
      */
     public boolean matches(String record, String body, FilterDeadline deadline) {
-        Optional<Element> json = Element.parseObject(body);
-        Element plain = Element.parseObject(record).orElseThrow();
-        Element document = json.map(parsed -> plain.with(BODY, parsed)).orElse(plain);
+        Optional<Element> json = Element.ofObject(body);
+        Element content = json.orElseGet(() -> Element.ofString(body));
+        Element document = otherKeys.isEmpty()
+                ? Element.ofMembers(Map.of(BODY, content))
+                : Element.replacing(record, BODY, content);
         return patterns.stream()
-                .map(COMPILED::get)
-                .anyMatch(filter ->
-                        filter.accepts(json.isPresent()) && filter.pattern().matches(document, deadline));
+                .map(text -> EventPattern.of(text, EVENT_BRIDGE))
+                .anyMatch(pattern -> allowsFormat(pattern, json.isPresent()) && pattern.matches(document, deadline));
+    }
+
+    /** The pattern's {@code body} decides whether JSON or other bodies can match. */
+    private static boolean allowsFormat(EventPattern pattern, boolean isJson) {
+        JsonNode body = pattern.json().path(BODY);
+        return isJson ? !body.isArray() : !body.isObject();
     }
 }

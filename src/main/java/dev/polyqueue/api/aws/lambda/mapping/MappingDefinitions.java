@@ -2,7 +2,6 @@ package dev.polyqueue.api.aws.lambda.mapping;
 
 import dev.polyqueue.api.aws.TagRules;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.filter.InvalidPatternException;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
@@ -110,11 +109,9 @@ public final class MappingDefinitions {
         }
         List<String> patterns =
                 criteria.filters().stream().map(MappingDefinitions::pattern).toList();
-        try {
-            MessageFilter unused = MessageFilter.compile(patterns);
-        } catch (InvalidPatternException invalid) {
-            throw LambdaError.INVALID_PATTERN.exception(invalid.reason());
-        }
+        MessageFilter.compile(patterns).defect().ifPresent(defect -> {
+            throw LambdaError.INVALID_PATTERN.exception(defect);
+        });
         return patterns;
     }
 

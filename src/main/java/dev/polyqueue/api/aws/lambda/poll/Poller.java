@@ -177,6 +177,7 @@ final class Poller {
             batches.forEach(Batch::giveUpPlace);
         }
         trigger = current;
+        filter.defect().ifPresent(defect -> reporter.mistake("does not poll until its filter is replaced: " + defect));
         if (!filter.otherKeys().isEmpty()) {
             reporter.mistake("has a filter on " + String.join(", ", filter.otherKeys())
                     + ". AWS's guide allows only the key body");
@@ -300,7 +301,7 @@ final class Poller {
     }
 
     private void receive(@Nullable Queue queue) {
-        accepting = mayBeginBatch();
+        accepting = filter.defect().isEmpty() && mayBeginBatch();
         if (queue == null || !accepting || stopped || isPaused() || intake.isReceiving()) {
             return;
         }

@@ -3,6 +3,9 @@ package dev.polyqueue.api.aws.sns.delivery;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.aws.filter.FilterDeadline;
+import dev.polyqueue.api.aws.sns.InvalidAttributeException;
+import dev.polyqueue.api.aws.sns.SnsError;
+import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.filter.FilterInput;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicy;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
@@ -20,15 +23,13 @@ public final class Subscribers {
 
     /**
      * The confirmed subscribers by topic snapshot (compared by identity), so that a publish parses no subscription
-     * attributes.
+     * attributes. It holds no compiled policies, because it has no bound.
      */
     private static final LoadingCache<Topic, List<Subscriber>> CONFIRMED =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(Subscribers::confirmed);
 
     private record Subscriber(
-            Subscription subscription,
-            SubscriptionProtocol protocol,
-            @Nullable FilterPolicy filter) {}
+            Subscription subscription, SubscriptionProtocol protocol, SubscriptionAttributes attributes) {}
 
     private Subscribers() {}
 
@@ -36,16 +37,33 @@ public final class Subscribers {
      * The confirmed subscriptions whose filter policy matches.
      *
      * @throws FilterDeadline.ExceededException if the time is up
+     * @throws dev.polyqueue.api.aws.error.AwsException if a stored policy is invalid
      */
     public static List<Subscription> of(Topic topic, SnsMessage message, FilterDeadline deadline) {
         List<Subscription> chosen = new ArrayList<>();
         for (Subscriber subscriber : CONFIRMED.get(topic)) {
-            FilterPolicy filter = subscriber.filter();
+            FilterPolicy filter = filter(topic, subscriber);
             if (filter == null || filter.matches(message.filterInput(subscriber.protocol()), deadline)) {
                 chosen.add(subscriber.subscription());
             }
         }
         return chosen;
+    }
+
+    /**
+     * Refuses the publish if a stored policy is invalid. Skipping the subscription would lose its messages, and ignoring
+     * the policy could show it messages that are meant for others.
+     */
+    private static @Nullable FilterPolicy filter(Topic topic, Subscriber subscriber) {
+        try {
+            return subscriber.attributes().filter();
+        } catch (InvalidAttributeException invalid) {
+            throw SnsError.invalidParameter("The subscription %s needs a new filter policy. %s"
+                    .formatted(
+                            SubscriptionArn.of(
+                                    topic.key(), subscriber.subscription().name()),
+                            invalid.reason()));
+        }
     }
 
     /**
@@ -75,7 +93,7 @@ public final class Subscribers {
         for (Subscription subscription : topic.subscriptions()) {
             SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
             if (attributes.status() == SubscriptionStatus.CONFIRMED) {
-                confirmed.add(new Subscriber(subscription, attributes.protocol(), attributes.filter()));
+                confirmed.add(new Subscriber(subscription, attributes.protocol(), attributes));
             }
         }
         return confirmed;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * A message as filter policies see it (contract section 6.1). Body and attributes are parsed when the first policy
+ * A message as filter policies see it (contract section 6.1). Body and attributes are validated when the first policy
  * needs them, so all subscriptions should share one instance. Thread-safe.
  */
 public final class FilterInput {
@@ -29,7 +29,7 @@ public final class FilterInput {
 
     /** @param body the text that the subscription would get, without an envelope */
     public FilterInput(String body, List<Attribute> attributes) {
-        this.body = SingletonSupplier.of(() -> Element.parseObject(body))::obtain;
+        this.body = SingletonSupplier.of(() -> Element.ofObject(body))::obtain;
         this.attributes = SingletonSupplier.of(() -> toDocument(attributes))::obtain;
     }
 
@@ -51,7 +51,7 @@ public final class FilterInput {
 
     private static Element toElement(String dataType, String value) {
         if (dataType.equals("String.Array")) {
-            return Element.parseArray(value).orElseGet(() -> Element.ofString(value));
+            return Element.ofArray(value).orElseGet(() -> Element.ofString(value));
         }
         return dataType.startsWith("Number") ? Element.ofNumber(value) : Element.ofString(value);
     }

@@ -9,14 +9,11 @@ import dev.polyqueue.api.aws.sns.SnsError;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A compiled filter policy (contract section 6). Matching takes time linear in the size of the message. Thread-safe.
+ * A compiled filter policy (contract section 6). Do not keep it: see {@link EventPattern#of}. Thread-safe.
  */
 public final class FilterPolicy {
 
-    private static final int MAX_COMPLEXITY = 150;
     private static final int MAX_BYTES = 256 * 1024;
-    private static final int MAX_KEYS = 5;
-    private static final int MAX_WILDCARD_POINTS = 100;
 
     private final FilterPolicyScope scope;
     private final EventPattern pattern;
@@ -26,10 +23,14 @@ public final class FilterPolicy {
         this.pattern = pattern;
     }
 
-    /** @throws dev.polyqueue.api.aws.sns.InvalidAttributeException with the texts of contract section 6.2 */
+    /**
+     * Compiles a policy, or finds it in the cache.
+     *
+     * @throws dev.polyqueue.api.aws.sns.InvalidAttributeException with the texts of contract section 6.2
+     */
     public static FilterPolicy parse(String text, FilterPolicyScope scope) {
         try {
-            return new FilterPolicy(scope, EventPattern.compile(document(text), size -> checkLimits(size, scope)));
+            return new FilterPolicy(scope, EventPattern.of(text, new SnsDialect(scope)));
         } catch (InvalidPatternException e) {
             throw invalid(e.reason());
         }
@@ -65,19 +66,6 @@ public final class FilterPolicy {
         return message.document(scope)
                 .map(document -> pattern.explainMismatch(document, body, deadline))
                 .orElse(body ? "the message is not a JSON object" : "the message has no attributes");
-    }
-
-    private static void checkLimits(EventPattern.Size size, FilterPolicyScope scope) {
-        if (scope == FilterPolicyScope.MESSAGE_ATTRIBUTES && size.isNested()) {
-            throw SnsError.invalidAttribute(
-                    "Filter policy scope MessageAttributes does not support nested filter policy");
-        }
-        if (size.keys() > MAX_KEYS) {
-            throw invalid("Filter policy can not have more than " + MAX_KEYS + " keys");
-        }
-        if (size.complexity() > MAX_COMPLEXITY || size.wildcardPoints() > MAX_WILDCARD_POINTS) {
-            throw InvalidPatternException.tooComplex();
-        }
     }
 
     private static RuntimeException invalid(String reason) {

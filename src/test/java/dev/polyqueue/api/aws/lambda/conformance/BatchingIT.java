@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import java.time.Duration;
 import java.util.List;
@@ -110,6 +111,55 @@ class BatchingIT {
 
         assertThat(queue.batches()).containsExactly(List.of("{\"kind\":\"order\"}", "urgent text"));
         assertThat(queue.warnings()).isEmpty();
+    }
+
+    @Test
+    @Contract(value = "4", evidence = Evidence.REPORTED)
+    void aKeyExistsEvenIfItsValueIsNullOrEmpty() {
+        queue.send("{\"f\":null}", "{\"f\":\"\"}", "{\"g\":1}");
+
+        queue.map(members -> members.filterCriteria(
+                criteria -> criteria.filters(filters("{\"body\":{\"f\":[{\"exists\":true}]}}"))));
+        queue.awaitEmpty();
+
+        assertThat(queue.function.bodies()).containsExactlyInAnyOrder("{\"f\":null}", "{\"f\":\"\"}");
+    }
+
+    @Test
+    void aPrefixOrSuffixCanIgnoreCase() {
+        queue.send("ORDER 1", "photo.PNG", "other");
+
+        queue.map(members -> members.filterCriteria(criteria -> criteria.filters(filters(
+                "{\"body\":[{\"prefix\":{\"equals-ignore-case\":\"order\"}}]}",
+                "{\"body\":[{\"suffix\":{\"equals-ignore-case\":\".png\"}}]}"))));
+        queue.awaitEmpty();
+
+        assertThat(queue.function.bodies()).containsExactlyInAnyOrder("ORDER 1", "photo.PNG");
+    }
+
+    @Test
+    @Contract(value = "4", evidence = Evidence.ASSUMED)
+    void aMappingWhoseStoredPatternIsTooComplexLeavesItsMessagesInTheQueue() {
+        queue.map(members -> members.enabled(false));
+        queue.send("kept");
+        queue.aws
+                .server
+                .database()
+                .jdbc()
+                .update(
+                        "UPDATE event_source_mapping SET filters = ARRAY[?::text] WHERE id = ?",
+                        "{\"body" + ".a".repeat(200) + "\":[1]}",
+                        queue.mapping());
+
+        queue.update(members -> members.enabled(true));
+
+        await().until(queue::warnings, warnings -> warnings.toString().contains("too complex"));
+        queue.awaitIdle();
+        assertThat(queue.visible()).isEqualTo(1);
+
+        queue.update(members -> members.filterCriteria(criteria -> criteria.filters(filters("{\"body\":[\"kept\"]}"))));
+        queue.awaitEmpty();
+        assertThat(queue.function.bodies()).containsExactly("kept");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.FunctionEndpoint.Invocation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.lambda.model.Filter;
 import software.amazon.awssdk.services.lambda.model.FunctionResponseType;
 import tools.jackson.databind.JsonNode;
 
@@ -105,25 +106,23 @@ class FifoMappingIT {
     @Test
     @Contract(value = "4", evidence = Evidence.ASSUMED)
     void aMessageThatTakesTheFiltersTooLongFailsAloneAndIsNotOvertaken() {
-        // Each of 529 alternatives tries 100 wildcards on 100,000 values.
-        String anyOf = "{\"$or\":[" + join(23, "{\"k\":[1,1%d]}") + "]}";
-        String slow =
-                "{\"body\":{\"a\":[%s],\"b\":%2$s,\"c\":%2$s}}".formatted(join(100, "{\"wildcard\":\"*x%d*\"}"), anyOf);
-        String others = "\"b\":{\"k\":1},\"c\":{\"k\":1}}";
-        queue.sendToGroup("group", "{\"a\":[" + join(100_000, "\"%d\"") + "]," + others);
-        queue.sendToGroup("group", "{\"a\":\"x0\"," + others);
+        // Each of ten patterns tries 650 wildcards on 250,000 values.
+        String wildcards = "{\"anything-but\":{\"wildcard\":[" + "\"*x*\",".repeat(650) + "\"a\"]}}";
+        List<Filter> slow = Collections.nCopies(
+                10,
+                Filter.builder()
+                        .pattern("{\"body\":{\"a\":[" + wildcards + "]}}")
+                        .build());
+        queue.sendToGroup("group", "{\"a\":[" + "\"a\",".repeat(250_000) + "\"a\"]}");
+        queue.sendToGroup("group", "{\"a\":\"b\"}");
 
-        queue.map(members -> members.filterCriteria(criteria -> criteria.filters(filter -> filter.pattern(slow))));
+        queue.map(members -> members.filterCriteria(criteria -> criteria.filters(slow)));
         queue.awaitIdle();
 
         assertThat(queue.batches()).isEmpty();
         assertThat(queue.inFlight()).isEqualTo(1);
         assertThat(queue.pollers().latestFailure(queue.mapping()).orElseThrow().reason())
                 .isEqualTo("the filters took more than 5 s");
-    }
-
-    private static String join(int count, String format) {
-        return IntStream.range(0, count).mapToObj(format::formatted).collect(Collectors.joining(","));
     }
 
     private static int number(JsonNode record) {

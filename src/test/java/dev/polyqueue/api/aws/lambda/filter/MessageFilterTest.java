@@ -1,19 +1,19 @@
 package dev.polyqueue.api.aws.lambda.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.aws.filter.FilterDeadline;
-import dev.polyqueue.api.aws.filter.InvalidPatternException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.event.ruler.Machine;
 import tools.jackson.databind.json.JsonMapper;
 
 class MessageFilterTest {
@@ -37,6 +37,66 @@ class MessageFilterTest {
         assertThat(matches(body, pattern)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {"exists":true}
+            {"exists":false}
+            "ab"
+            5
+            -0.5
+            12345678901234567891
+            null
+            true
+            {"exactly":"ab"}
+            {"prefix":"a"}
+            {"suffix":"b"}
+            {"equals-ignore-case":"éB"}
+            {"prefix":{"equals-ignore-case":"É"}}
+            {"suffix":{"equals-ignore-case":"B"}}
+            {"wildcard":"*a*b"}
+            {"anything-but":"ab"}
+            {"anything-but":[5,6]}
+            {"anything-but":{"equals-ignore-case":"AB"}}
+            {"anything-but":{"equals-ignore-case":["AB","éb"]}}
+            {"anything-but":{"prefix":["a","É"]}}
+            {"anything-but":{"suffix":["B","5"]}}
+            {"anything-but":{"wildcard":["a*","*B"]}}
+            {"numeric":["=",5]}
+            {"numeric":["<",5]}
+            {"numeric":["<=",0]}
+            {"numeric":[">=",0]}
+            {"numeric":[">",-0.5,"<=",5e0]}
+            {"cidr":"192.0.2.9/25"}
+            {"cidr":"0.0.0.0/0"}
+            {"cidr":"2001:db8::/32"}
+            """)
+    void aConditionMeansWhatItDoesInEventRuler(String condition) throws Exception {
+        String pattern = "{\"body\":{\"f\":[" + condition + "]}}";
+        Machine ruler = Machine.builder().build();
+        ruler.addRule("rule", pattern);
+        String values = """
+                null true "true" "" [] {"a":1} "ab" "AB" "abc" "éb" "ÉB" "5" 5 5.0 50e-1 5.00001 0 -0.0 -0.5 1e400
+                12345678901234567891 "192.0.2.127" "192.0.2.128" "2001:DB8::1" "2001:db9::" ":::"
+                """;
+        SoftAssertions softly = new SoftAssertions();
+
+        for (String value : values.strip().split("\\s", -1)) {
+            String body = "{\"f\":" + value + "}";
+            boolean expected =
+                    !ruler.rulesForJSONEvent("{\"body\":" + body + "}").isEmpty();
+            softly.assertThat(matches(body, pattern)).as(value).isEqualTo(expected);
+        }
+        softly.assertAll();
+    }
+
+    @Test
+    void aPatternCanLookAtBothTheRecordAndItsJsonBody() {
+        String pattern = "{\"awsRegion\":[\"us-east-1\"],\"body\":{\"kind\":[1]}}";
+
+        assertThat(matches("{\"kind\":1}", pattern)).isTrue();
+        assertThat(matches("{\"kind\":2}", pattern)).isFalse();
+    }
+
     @Test
     void oneMatchingPatternIsEnough() {
         assertThat(matches("b", "{\"body\":[\"a\"]}", "{\"body\":[\"b\"]}")).isTrue();
@@ -53,16 +113,14 @@ class MessageFilterTest {
     void aPatternWithTooManyCombinationsIsRefusedBeforeTheyAreListed() {
         String pattern = members(100, "{\"$or\":[{\"a\":[1]},{\"b\":[1]}]}");
 
-        assertThatThrownBy(() -> MessageFilter.compile(List.of(pattern))).hasMessageContaining("too complex");
+        assertThat(MessageFilter.compile(List.of(pattern)).defect()).contains("Filter policy is too complex");
     }
 
     @Test
-    void aShortPatternWhoseCombinationsWouldFillTheMemoryIsRefused() {
-        String combinations = "{\"x\":" + members(9, "{\"$or\":[{\"a\":[1]},{\"b\":[1]}]}");
-        String deepKeys = ",\"y\":" + members(20, "[1]").replace("k", ".".repeat(140)) + "}";
+    void aShortPatternWithTooManyDottedNamesIsRefused() {
+        String pattern = members(20, "[1]").replace("k", ".".repeat(140));
 
-        assertThatThrownBy(() -> MessageFilter.compile(List.of(combinations + deepKeys)))
-                .hasMessageContaining("too complex");
+        assertThat(MessageFilter.compile(List.of(pattern)).defect()).contains("Filter policy is too complex");
     }
 
     @Test
@@ -77,7 +135,7 @@ class MessageFilterTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "[]", "{}", "{\"body\":1}", "{\"body\":[]}", "{\"body\":[{\"near\":1}]}"})
     void aMalformedPatternIsRefused(String pattern) {
-        assertThatThrownBy(() -> MessageFilter.compile(List.of(pattern))).isInstanceOf(InvalidPatternException.class);
+        assertThat(MessageFilter.compile(List.of(pattern)).defect()).isPresent();
     }
 
     @Test

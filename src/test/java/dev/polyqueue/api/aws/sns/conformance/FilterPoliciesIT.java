@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.sns.conformance;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -97,19 +98,49 @@ class FilterPoliciesIT {
         String slow = own.topic();
         String unfiltered = own.rawQueue(slow, Map.of());
         String conditions = IntStream.range(0, 150)
-                .mapToObj(n -> "{\"numeric\":[\"<\",-" + n + "]}")
+                .mapToObj(n -> "{\"cidr\":\"10.0." + n + ".0/24\"}")
                 .collect(joining(",", "{\"a\":[", "]}"));
         own.subscribe(slow, "sqs", own.queue(), Map.of("FilterPolicyScope", "MessageBody", "FilterPolicy", conditions));
-        String numbers = IntStream.range(1, 30_000).mapToObj(Integer::toString).collect(joining(",", "{\"a\":[", "]}"));
+        String addresses = "{\"a\":[" + "\"192.0.2.1\",".repeat(20_000) + "1]}";
 
         Sns.assertError(
                 429,
                 "Throttled",
                 "Rate exceeded. The filter policies of the topic took more than 20 ms.",
-                () -> own.publish(slow, numbers));
+                () -> own.publish(slow, addresses));
 
         own.publish(slow, "{\"a\":1}");
         assertThat(own.bodies(unfiltered)).containsExactly("{\"a\":1}");
+    }
+
+    @Test
+    @Contract(value = "6.2", evidence = Evidence.ASSUMED)
+    void aStoredPolicyThatIsTooComplexRefusesPublishesUntilItIsReplaced() {
+        String tooComplex = IntStream.range(0, 40)
+                .mapToObj(n -> "{\"" + n + ".a".repeat(149) + "\":[1]}")
+                .collect(joining(",", "{\"$or\":[", "]}"));
+        assertThatThrownBy(() -> subscribe(queue, "MessageBody", tooComplex)).hasMessageContaining("too complex");
+        String arn = subscribe(queue, "MessageBody", "{\"a\":[0]}");
+        sns.server
+                .database()
+                .jdbc()
+                .update(
+                        "UPDATE subscription SET attributes = attributes || jsonb_build_object('FilterPolicy', ?::text)"
+                                + " WHERE name = ?",
+                        tooComplex,
+                        arn.substring(arn.lastIndexOf(':') + 1));
+        String unfiltered = sns.rawQueue(topic, Map.of()); // the server reads the topic again
+
+        Sns.assertInvalid(
+                "The subscription " + arn + " needs a new filter policy. FilterPolicy: Filter policy"
+                        + " is too complex",
+                () -> sns.publish(topic, "{\"a\":1}"));
+
+        sns.client.setSubscriptionAttributes(request ->
+                request.subscriptionArn(arn).attributeName("FilterPolicy").attributeValue("{\"a\":[2]}"));
+        sns.publish(topic, "{\"a\":2}");
+        assertThat(sns.bodies(queue)).containsExactly("{\"a\":2}");
+        assertThat(sns.bodies(unfiltered)).containsExactly("{\"a\":2}");
     }
 
     /** Event Ruler by itself would not finish. */

@@ -85,6 +85,10 @@ class FilterPolicyTest {
             {"a":[1],"$or":[{"b":[1]},{"c":[1]}]}       | {"a":1,"c":1}                    | true
             {"a":[1],"$or":[{"b":[1]},{"c":[1]}]}       | {"b":1,"c":1}                    | false
             {"a.b":[1],"$or":[{"a.c":[2]},{"d":[1]}]}   | {"a":[{"b":1},{"c":2}]}          | false
+            {"a":[1],"$or":[{"a":[2]},{"b":[1]}]}       | {"a":2}                          | true
+            {"a":[1],"$or":[{"a":[2]},{"b":[1]}]}       | {"a":1}                          | false
+            {"a":{"b":[1],"$or":[{"c":[1]},{"d":[1]}]}} | {"a":[{"b":1},{"c":1,"d":1}]}    | false
+            {"a":{"b":[1],"$or":[{"c":[1]},{"d":[1]}]}} | {"a":[{"c":1},{"b":1,"d":1}]}    | true
             {"$or":[{"prefix":"x"},{"suffix":"y"}]}     | {"$or":"xz"}                     | true
             """)
     void matchesBodies(String policy, String body, boolean expected) {
@@ -130,6 +134,7 @@ class FilterPolicyTest {
             {"a":["red"]} | {"a":"Red"} | the property a is "Red", but must match ["red"]; near miss: it differs from "red" only in case
             {"a":[{"prefix":"eu"}]} | {"a":"EU-1"} | \
             the property a is "EU-1", but must match [{"prefix":"eu"}]; near miss: its start differs from "eu" only in case
+            {"a":{"bC":[1]}} | {"a":[{"b_c":1},{"b_c":2}]} | the property a.bC is missing, but must match [1]; near miss: the message has b_c
             {"a":[1]}               | text                    | the message is not a JSON object
             {"$or":[{"a":[1]},{"b":[2]}]} | {"a":0} | \
             the property a is 0, but must match [1]; the property b is missing, but must match [2]
@@ -206,6 +211,39 @@ class FilterPolicyTest {
             assertRefused(policy, "Filter policy is too complex");
         }
         assertRefused("{\"a\":[\"" + "x".repeat(256 * 1024) + "\"]}", "Filter policy can not be larger than 256 KB");
+    }
+
+    @Test
+    void limitsTheNamesInAllPaths() {
+        IntFunction<String> paths = n -> "{\"$or\":[" + list(n, i -> "{\"" + i + ".a".repeat(99) + "\":[1]}") + "]}";
+
+        FilterPolicy.parse(paths.apply(20), MESSAGE_BODY);
+        assertRefused(paths.apply(21), "Filter policy is too complex");
+    }
+
+    @Test
+    void longNamesLongNumbersAndDeepMembersDoNotHideTheRestOfABody() {
+        IntFunction<String> nested = n -> "\"b\":" + "[".repeat(n) + "]".repeat(n);
+
+        for (String member :
+                List.of("\"" + "b".repeat(200_000) + "\":1", "\"a\":" + "9".repeat(200_000), nested.apply(999))) {
+            assertThat(matches("{\"a\":[1]}", "{" + member + ",\"a\":1}")).isTrue();
+        }
+        assertThat(matches("{\"a\":[1]}", "{" + nested.apply(1_000) + ",\"a\":1}"))
+                .isFalse();
+    }
+
+    @Test
+    void explainsAMismatchOfALargeBodyBriefly() {
+        String name = "n".repeat(40_000);
+        FilterInput message = body(
+                "{\"a\":[" + list(50_000, Integer::toString) + "]," + list(10, i -> "\"" + name + i + "\":1") + "}");
+        FilterPolicy policy = FilterPolicy.parse("{\"$or\":[{\"a\":[-1]},{\"" + name + "\":[1]}]}", MESSAGE_BODY);
+
+        assertThat(policy.explainMismatch(message, new FilterDeadline(Duration.ofSeconds(20))))
+                .startsWith("the property a is [0, 1, 2, ")
+                .endsWith("... is missing, but must match [1]")
+                .hasSizeLessThan(400);
     }
 
     /** Event Ruler would expand them to 2^100 rules. */

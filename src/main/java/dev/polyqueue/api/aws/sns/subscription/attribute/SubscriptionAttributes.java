@@ -1,7 +1,5 @@
 package dev.polyqueue.api.aws.sns.subscription.attribute;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicy;
 import dev.polyqueue.api.aws.sns.filter.FilterPolicyScope;
 import dev.polyqueue.engine.topic.Subscription;
@@ -33,22 +31,6 @@ public record SubscriptionAttributes(Map<String, String> stored) {
     public static final String STATUS = "Status";
     public static final String TOKEN = "Token";
     public static final String AUTHENTICATE_ON_UNSUBSCRIBE = "AuthenticateOnUnsubscribe";
-
-    private static final int MAX_CACHED_CHARACTERS = 2_000_000;
-    private static final int CHARACTERS_FOR_AN_ENTRY = 100;
-
-    /**
-     * Caches compiled filters by their text. A change to any topic creates new snapshots of all topics, which must not
-     * recompile every filter.
-     */
-    private static final LoadingCache<FilterSource, FilterPolicy> FILTERS = Caffeine.newBuilder()
-            .maximumWeight(MAX_CACHED_CHARACTERS)
-            .<FilterSource, FilterPolicy>weigher(
-                    (source, filter) -> CHARACTERS_FOR_AN_ENTRY + source.text().length())
-            .executor(Runnable::run)
-            .build(source -> FilterPolicy.parse(source.text(), source.scope()));
-
-    private record FilterSource(String text, FilterPolicyScope scope) {}
 
     public SubscriptionAttributes {
         stored = Map.copyOf(stored);
@@ -94,10 +76,15 @@ public record SubscriptionAttributes(Map<String, String> stored) {
         return scope == null ? FilterPolicyScope.MESSAGE_ATTRIBUTES : FilterPolicyScope.parse(scope);
     }
 
-    /** The compiled filter policy, usually from a cache; null if the subscription gets every message. */
+    /**
+     * The compiled filter policy, usually from a cache; null if the subscription gets every message.
+     *
+     * @throws dev.polyqueue.api.aws.sns.InvalidAttributeException if the policy is invalid. A stored one can be, if
+     *     another version has accepted it
+     */
     public @Nullable FilterPolicy filter() {
         String text = stored.get(FILTER_POLICY);
-        return text == null ? null : FILTERS.get(new FilterSource(text, filterScope()));
+        return text == null ? null : FilterPolicy.parse(text, filterScope());
     }
 
     /** In JSON; null if it is not set. */
