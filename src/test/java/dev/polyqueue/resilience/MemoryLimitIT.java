@@ -35,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -305,13 +306,15 @@ class MemoryLimitIT {
                 .dataType("String.Array")
                 .stringValue(list)
                 .build();
+        AtomicInteger clients = new AtomicInteger();
 
         assertThat(onEachClient(() -> {
-                    shapes.forEach(members -> unthrottled(
-                            () -> sns.publish(publish -> publish.topicArn(topic).message("{" + members + "}"))));
+                    unthrottled(() -> sns.publish(publish -> publish.topicArn(topic).message("{" + shapes.get(0) + "}")));
+                    int shape = clients.getAndIncrement() % (shapes.size() + 1);
+                    boolean isBody = shape < shapes.size();
                     unthrottled(() -> sns.publish(publish -> publish.topicArn(topic)
-                            .message("{\"kind\":\"order\"}")
-                            .messageAttributes(Map.of("list", attribute))));
+                            .message("{" + (isBody ? shapes.get(shape) + "," : "") + "\"kind\":\"order\"}")
+                            .messageAttributes(isBody ? Map.of() : Map.of("list", attribute))));
                 }))
                 .succeedsWithin(MAX_WAIT);
 

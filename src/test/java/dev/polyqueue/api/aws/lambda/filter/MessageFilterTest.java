@@ -67,7 +67,6 @@ class MessageFilterTest {
             {"numeric":[">=",0]}
             {"numeric":[">",-0.5,"<=",5e0]}
             {"cidr":"192.0.2.9/25"}
-            {"cidr":"0.0.0.0/0"}
             {"cidr":"2001:db8::/32"}
             """)
     void aConditionMeansWhatItDoesInEventRuler(String condition) throws Exception {

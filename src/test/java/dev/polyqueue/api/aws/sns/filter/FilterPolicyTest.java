@@ -45,6 +45,9 @@ class FilterPolicyTest {
             {"a":[{"wildcard":"a\\\\*"}]}                | {"a":"a*"}                       | true
             {"a":[{"wildcard":"a\\\\*"}]}                | {"a":"ab"}                       | false
             {"a":[{"wildcard":"*"}]}                    | {"a":1}                          | false
+            {"a":[{"cidr":"0.0.0.0/0"}]}                | {"a":"192.0.2.1"}                | true
+            {"a":[{"cidr":"0.0.0.0/0"}]}                | {"a":"192.0.2.256"}              | false
+            {"a":[{"cidr":"0.0.0.0/0"}]}                | {"a":"2001:db8::1"}              | false
             {"a":[{"cidr":"0.0.0.0/0"}]}                | {"a":1}                          | false
             {"a":[{"anything-but":{"wildcard":"*a"}},{"equals-ignore-case":"a"}]} | {"a":"ba"} | false
             {"a":[{"anything-but":["x","y"]}]}          | {"a":"z"}                        | true
