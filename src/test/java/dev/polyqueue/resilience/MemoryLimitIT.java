@@ -309,7 +309,8 @@ class MemoryLimitIT {
         AtomicInteger clients = new AtomicInteger();
 
         assertThat(onEachClient(() -> {
-                    unthrottled(() -> sns.publish(publish -> publish.topicArn(topic).message("{" + shapes.get(0) + "}")));
+                    unthrottled(
+                            () -> sns.publish(publish -> publish.topicArn(topic).message("{" + shapes.get(0) + "}")));
                     int shape = clients.getAndIncrement() % (shapes.size() + 1);
                     boolean isBody = shape < shapes.size();
                     unthrottled(() -> sns.publish(publish -> publish.topicArn(topic)
@@ -334,7 +335,7 @@ class MemoryLimitIT {
             subscribeQueue(topic, "text-" + i, "MessageBody", text);
         }
 
-        publish(topic, "{" + paths + ",\"k7\":149}");
+        unthrottled(() -> sns.publish(publish -> publish.topicArn(topic).message("{" + paths + ",\"k7\":149}")));
 
         await().until(() -> Clients.messagesIn(sqs, queueUrls.get(7)) == 1);
         assertThat(Clients.messagesIn(sqs, queueUrls.get(8))).isZero();
