@@ -3,7 +3,7 @@ openapi: 3.1.0
 info:
   title: Polyqueue as AWS Lambda
   version: "2015-03-31"
-  summary: The event source mappings of AWS Lambda, and the calls with which scripts create a function.
+  summary: The event source mappings of AWS Lambda, and the calls with which scripts manage functions.
   description: |
     Polyqueue runs no function code. A mapping receives from an SQS queue as Lambda does, and posts the events to the function's
     endpoint, which comes from a queue file or from the setting `POLYQUEUE_LAMBDA_ENDPOINT`.
@@ -25,22 +25,23 @@ security:
   - signature: []
 tags:
   - name: Functions
-    description: These succeed for a function that has an endpoint, and store nothing
+    description: These succeed for a function that has an endpoint, and store only its name and timeout
   - name: Event source mappings
     description: Let the messages of a queue invoke a function
   - name: Tags
     description: Only mappings have tags
   - name: Cleaning up
-    description: Delete mappings
+    description: Delete mappings and functions
 
 paths:
   /2015-03-31/functions:
     post:
       operationId: CreateFunction
       tags: [Functions]
-      summary: Check that a function has an endpoint
+      summary: Remember a function that has an endpoint
       description: >-
-        The code and all other members are ignored, so any small zip will do.
+        Only the name and the timeout are stored, and a second call replaces them. The zip may have up to 50 MiB, and is discarded.
+        An account can have 1,000 created functions.
       requestBody:
         required: true
         content:
@@ -66,6 +67,31 @@ paths:
         '429': {$ref: '#/components/responses/Throttled'}
         '500': {$ref: '#/components/responses/ServerError'}
         '503': {$ref: '#/components/responses/ServerError'}
+    get:
+      operationId: ListFunctions
+      tags: [Functions]
+      summary: List the created and the declared functions
+      parameters:
+        - name: Marker
+          in: query
+          description: The `NextMarker` of the previous page
+          schema: {type: string}
+        - name: MaxItems
+          in: query
+          description: No more than 50 are returned
+          schema: {type: integer, minimum: 1, maximum: 10000}
+      responses:
+        '200':
+          description: Success
+          headers: {x-amzn-RequestId: {$ref: '#/components/headers/RequestId'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Functions'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/Throttled'}
+        '500': {$ref: '#/components/responses/ServerError'}
+        '503': {$ref: '#/components/responses/ServerError'}
 
   /2015-03-31/functions/{FunctionName}:
     parameters:
@@ -81,6 +107,27 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FunctionDescription'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/Throttled'}
+        '500': {$ref: '#/components/responses/ServerError'}
+        '503': {$ref: '#/components/responses/ServerError'}
+    delete:
+      operationId: DeleteFunction
+      tags: [Cleaning up]
+      summary: Forget that a function was created
+      description: >-
+        Succeeds for any function that has an endpoint. Its mappings, its subscriptions and its declaration in a queue file stay.
+      parameters:
+        - name: Qualifier
+          in: query
+          description: A version. With it, nothing is deleted
+          schema: {type: string}
+      responses:
+        '204':
+          description: Success
+          headers: {x-amzn-RequestId: {$ref: '#/components/headers/RequestId'}}
         '400': {$ref: '#/components/responses/Refused'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -111,16 +158,16 @@ paths:
     put:
       operationId: UpdateFunctionConfiguration
       tags: [Functions]
-      summary: Accept a configuration, and ignore it
+      summary: Change the timeout, and ignore the rest
       requestBody:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/Ignored'}
+            schema: {$ref: '#/components/schemas/UpdateFunctionConfigurationRequest'}
             examples:
               memory:
-                summary: More memory
-                value: {MemorySize: 512}
+                summary: More memory and time
+                value: {MemorySize: 512, Timeout: 10}
               refusedList:
                 summary: A body that is no object
                 value: []
@@ -216,7 +263,7 @@ paths:
       summary: Let a queue invoke a function
       description: >-
         The mapping works at once, although the answer says `Creating`. With keys, the caller needs `ReceiveMessage` and
-        `DeleteMessage` on the queue.
+        `DeleteMessage` on the queue, and the mapping pauses while the key lacks them.
       requestBody:
         required: true
         content:
@@ -310,7 +357,7 @@ paths:
       summary: Change a mapping
       description: >-
         Absent members stay as they are. `{}` removes a structure, and `[]` the response types. With keys, the caller needs
-        `ReceiveMessage` and `DeleteMessage` on the queue.
+        `ReceiveMessage` and `DeleteMessage` on the queue, and becomes the mapping's owner.
       requestBody:
         required: true
         content:
@@ -494,7 +541,7 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Error'}
     TooLarge:
-      description: '`RequestTooLargeException`: the body has more than 16 MiB'
+      description: '`RequestTooLargeException`: the body has more than 16 MiB besides its zip, or the zip more than about 50 MiB'
       headers: {x-amzn-ErrorType: {$ref: '#/components/headers/ErrorType'}}
       content:
         application/json:
@@ -529,6 +576,16 @@ components:
       required: [FunctionName]
       properties:
         FunctionName: {type: string, description: 'Up to 64 letters, digits, hyphens and underscores, or an ARN'}
+        Timeout: {$ref: '#/components/schemas/Timeout'}
+    UpdateFunctionConfigurationRequest:
+      type: object
+      properties:
+        Timeout: {$ref: '#/components/schemas/Timeout'}
+    Timeout:
+      type: integer
+      minimum: 1
+      maximum: 900
+      description: Seconds. A queue with a shorter visibility timeout cannot be mapped to the function
     Function:
       type: object
       required: [FunctionName, FunctionArn, State, LastUpdateStatus]
@@ -536,8 +593,18 @@ components:
       properties:
         FunctionName: {type: string}
         FunctionArn: {type: string}
+        Timeout: {$ref: '#/components/schemas/Timeout'}
         State: {type: string, const: Active}
         LastUpdateStatus: {type: string, const: Successful}
+    Functions:
+      type: object
+      required: [Functions]
+      additionalProperties: false
+      properties:
+        Functions:
+          type: array
+          items: {$ref: '#/components/schemas/Function'}
+        NextMarker: {type: string, description: Absent on the last page}
     FunctionDescription:
       type: object
       required: [Configuration]
@@ -628,7 +695,8 @@ components:
       unevaluatedProperties: false
       allOf:
         - type: object
-          required: [UUID, EventSourceMappingArn, EventSourceArn, FunctionArn, LastModified, State, StateTransitionReason]
+          required: [UUID, EventSourceMappingArn, EventSourceArn, FunctionArn, LastModified, State, StateTransitionReason,
+                     FunctionResponseTypes]
           properties:
             UUID: {type: string, format: uuid}
             EventSourceMappingArn: {type: string}

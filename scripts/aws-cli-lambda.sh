@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Does what init scripts for LocalStack do: creates a function, waits for it, connects a queue to it, and sends a message.
+# Does what init scripts for LocalStack do: replaces a function, waits for it, connects a queue to it, and sends a message.
 # The server needs an endpoint for the function "billing", which then gets the message "hello".
 #   scripts/aws-cli-lambda.sh [endpoint, by default http://localhost:9324] [account]
 set -euo pipefail
@@ -17,9 +17,13 @@ zip=$(mktemp)
 trap 'rm -f "$zip"' EXIT
 { printf 'PK\5\6' && head -c 18 /dev/zero; } > "$zip" # an empty archive
 
+if aws lambda get-function --function-name billing; then
+  aws lambda delete-function --function-name billing
+fi
 aws lambda create-function --function-name billing --runtime python3.12 --handler app.handler \
   --role "arn:aws:iam::$AWS_ACCESS_KEY_ID:role/lambda" --zip-file "fileb://$zip"
 aws lambda wait function-active-v2 --function-name billing
+aws lambda list-functions --query 'Functions[].FunctionName' | grep -w billing
 queue=$(aws sqs create-queue --queue-name orders --query QueueUrl)
 aws lambda create-event-source-mapping --function-name billing --batch-size 5 \
   --event-source-arn "arn:aws:sqs:$AWS_DEFAULT_REGION:$AWS_ACCESS_KEY_ID:orders"

@@ -12,9 +12,11 @@ import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,6 +27,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -381,6 +384,52 @@ class MemoryLimitIT {
 
         await().atMost(MAX_WAIT).until(() -> Clients.messagesIn(sqs, queueUrl) == 0);
         mappings.forEach(MemoryLimitIT::unmap);
+    }
+
+    @Test
+    void eightZipsOfFiftyMegabytesAreDiscardedAtTheSameTime() {
+        List<CompletableFuture<HttpResponse<String>>> uploads = IntStream.range(0, 8)
+                .mapToObj(i -> i < 4
+                        ? upload(
+                                "POST",
+                                "",
+                                "{\"Code\":{\"ZipFile\":\"",
+                                50,
+                                "\"},\"FunctionName\":\"zip\"}",
+                                i % 2 == 0)
+                        : upload("PUT", "/zip/code", "{\"ZipFile\":\"", 50, "\"}", i % 2 == 0))
+                .toList();
+
+        assertThat(uploads)
+                .allSatisfy(upload -> assertThat(upload.join().body()).contains("\"FunctionName\":\"zip\""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLargerZipIsRefused(boolean chunked) {
+        HttpResponse<String> response = upload("PUT", "/zip/code", "{\"ZipFile\":\"", 51, "\"}", chunked)
+                .join();
+
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.body()).contains("any small zip");
+    }
+
+    private static CompletableFuture<HttpResponse<String>> upload(
+            String method, String path, String before, int zipMebibytes, String after, boolean chunked) {
+        byte[] encodedKibibyte = "A".repeat(1024 * 4 / 3 + 1).getBytes(StandardCharsets.US_ASCII);
+        List<byte[]> parts = new ArrayList<>(Collections.nCopies(zipMebibytes * 1024, encodedKibibyte));
+        parts.add(0, before.getBytes(StandardCharsets.US_ASCII));
+        parts.add(after.getBytes(StandardCharsets.US_ASCII));
+        HttpRequest.BodyPublisher body =
+                BodyPublishers.ofInputStream(() -> new SequenceInputStream(Collections.enumeration(
+                        parts.stream().map(ByteArrayInputStream::new).toList())));
+        long length = parts.stream().mapToLong(part -> part.length).sum();
+        return HTTP.sendAsync(
+                HttpRequest.newBuilder(URI.create(server.url() + "/2015-03-31/functions" + path))
+                        .timeout(MAX_WAIT)
+                        .method(method, chunked ? body : BodyPublishers.fromPublisher(body, length))
+                        .build(),
+                BodyHandlers.ofString());
     }
 
     /** Returns the UUID of the mapping. */

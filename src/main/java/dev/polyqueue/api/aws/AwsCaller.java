@@ -5,14 +5,15 @@ import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.CallEntries;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.security.keys.Rights;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The caller of an action, with its account, region and signature (SQS contract sections 1.8, 1.9). Controller methods
  * take it as an argument.
  */
-public final class AwsCaller {
+public final class AwsCaller implements AwsPrincipal {
 
     private final AwsCall call;
     private final @Nullable Signer signer;
@@ -36,11 +37,12 @@ public final class AwsCaller {
         this.signed = signed;
     }
 
+    @Override
     public String account() {
         return account;
     }
 
-    /** The region that the request is for. */
+    @Override
     public String region() {
         return region;
     }
@@ -55,27 +57,9 @@ public final class AwsCaller {
         return signed;
     }
 
-    /**
-     * The verified signer; null if the request needs no signature: on a server without keys, where everything is
-     * allowed, and for the links in SNS messages.
-     */
+    @Override
     public @Nullable Signer signer() {
         return signer;
-    }
-
-    /** The rights configured for the caller's key. */
-    public Rights rights() {
-        return signer == null ? Rights.ALL : signer.key().rights();
-    }
-
-    /** The caller's IAM user ARN. */
-    public String arn() {
-        return new Arn(Arn.partitionOf(region), "iam", "", account, "user/" + name()).toString();
-    }
-
-    /** The name of the caller's key. On a server without keys, all callers have the same name. */
-    public String name() {
-        return signer == null ? "polyqueue" : signer.key().name();
     }
 
     /** The action that the caller must be allowed to perform. */
@@ -124,25 +108,13 @@ public final class AwsCaller {
         call.ifUndelivered(bytes, undo);
     }
 
-    /** The value of a policy condition key, given in lower case; null if the request has none. */
-    public @Nullable String conditionKey(String name) {
-        if (signer == null) {
-            return null;
-        }
-        return switch (name) {
-            case "aws:currenttime" -> signer.time().toString();
-            case "aws:epochtime" -> Long.toString(signer.time().getEpochSecond());
-            case "aws:principalaccount" -> account;
-            case "aws:principalarn" -> arn();
-            case "aws:principaltype" -> "User";
-            case "aws:referer" -> call.request().header("Referer");
-            case "aws:requestedregion" -> region;
-            case "aws:securetransport" -> Boolean.toString(endpoint().startsWith("https:"));
-            case "aws:sourceip" -> call.request().remoteHost();
-            case "aws:useragent" -> call.request().header("User-Agent");
-            case "aws:userid" -> signer.key().id();
-            case "aws:username" -> signer.key().name();
-            default -> null;
-        };
+    @Override
+    public Map<String, String> requestConditionKeys() {
+        Map<String, String> keys = new HashMap<>();
+        keys.put("aws:securetransport", Boolean.toString(endpoint().startsWith("https:")));
+        keys.put("aws:sourceip", call.request().remoteHost());
+        keys.computeIfAbsent("aws:referer", key -> call.request().header("Referer"));
+        keys.computeIfAbsent("aws:useragent", key -> call.request().header("User-Agent"));
+        return keys;
     }
 }

@@ -17,9 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param region the region for requests that do not name one
  * @param oneRegion whether to use that region for all requests, whatever region they are signed for, as ElasticMQ does
- * @param lenient whether to accept, with a warning, three mistakes that other emulators accept and AWS does not: a
- *     queue ARN with {@code sns} for {@code sqs} in Subscribe, unknown attributes in CreateTopic, and the attribute
- *     {@code QueueName} in CreateQueue. The container images turn it on
+ * @param lenient whether to accept, with a warning, a few mistakes that other emulators accept and AWS does not, such
+ *     as a queue ARN with {@code sns} for {@code sqs} in Subscribe, or {@code StartingPosition} in a queue's event
+ *     source mapping. The container images turn it on
  * @param account the account for callers whose access key ID is not a 12-digit account number
  * @param publicBaseUrl the base of queue URLs and of the links in SNS messages, such as {@code
  *     https://queues.example/path}. By default, the address that the request was sent to

@@ -32,6 +32,19 @@ public record MappingDefinition(
         tags = Map.copyOf(tags);
     }
 
+    public MappingDefinition withAttributes(Map<String, String> value) {
+        return new MappingDefinition(
+                functionName,
+                enabled,
+                batchSize,
+                window,
+                reportsItemFailures,
+                filters,
+                maximumConcurrency,
+                value,
+                tags);
+    }
+
     public MappingDefinition withTags(Map<String, String> value) {
         return new MappingDefinition(
                 functionName,

@@ -4,7 +4,6 @@ import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.message.Receiver.State;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Clocks;
@@ -44,7 +43,6 @@ final class ConsumerGroupReceivers implements Claim {
     private final Receivers allReceivers;
     private final MessageStore store;
     private final DeliveryStore deliveryStore;
-    private final QueueCache queues;
     private final Clock clock;
     private final Clock realClock;
     private final Alarms.Alarm alarm;
@@ -85,7 +83,6 @@ final class ConsumerGroupReceivers implements Claim {
             Receivers allReceivers,
             MessageStore store,
             DeliveryStore deliveryStore,
-            QueueCache queues,
             Alarms alarms,
             Clocks clocks) {
         this.queue = queue;
@@ -96,7 +93,6 @@ final class ConsumerGroupReceivers implements Claim {
         this.allReceivers = allReceivers;
         this.store = store;
         this.deliveryStore = deliveryStore;
-        this.queues = queues;
         this.clock = clocks.of(queue.account());
         this.realClock = clocks.service();
         this.alarm = alarms.create(clock, this::onAlarm);
@@ -265,7 +261,7 @@ final class ConsumerGroupReceivers implements Claim {
                 limits,
                 served.get(0).request().maxBytes(),
                 served.get(0).visibilityTimeout(),
-                () -> deadLetters = DeadLetterTarget.of(from, of, queues),
+                () -> deadLetters = allReceivers.deadLetterTarget(from, of),
                 since);
     }
 

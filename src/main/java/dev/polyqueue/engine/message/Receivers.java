@@ -40,6 +40,7 @@ public final class Receivers implements QueueListener {
     private final MessageStore store;
     private final DeliveryStore deliveryStore;
     private final QueueCache queues;
+    private final DeadLetterGuard guard;
     private final Wakeups wakeups;
     private final Alarms alarms;
     private final Clocks clocks;
@@ -59,6 +60,7 @@ public final class Receivers implements QueueListener {
             MessageStore store,
             DeliveryStore deliveryStore,
             QueueCache queues,
+            DeadLetterGuard guard,
             Wakeups wakeups,
             Alarms alarms,
             Clocks clocks,
@@ -67,6 +69,7 @@ public final class Receivers implements QueueListener {
         this.deliveryStore = deliveryStore;
         this.wakeups = wakeups;
         this.queues = queues;
+        this.guard = guard;
         this.alarms = alarms;
         this.clocks = clocks;
         this.observer = observer;
@@ -346,8 +349,14 @@ public final class Receivers implements QueueListener {
     }
 
     private ConsumerGroupReceivers create(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return new ConsumerGroupReceivers(
-                queue, consumerGroup, channel, this, store, deliveryStore, queues, alarms, clocks);
+        return new ConsumerGroupReceivers(queue, consumerGroup, channel, this, store, deliveryStore, alarms, clocks);
+    }
+
+    /** Where a claim moves dead letters; null if it moves none. May block, like {@link DeadLetterTarget#of}. */
+    @Nullable
+    DeadLetterTarget deadLetterTarget(Queue queue, ConsumerGroup consumerGroup) {
+        DeadLetterTarget target = DeadLetterTarget.of(queue, consumerGroup, queues);
+        return target != null && guard.allows(queue, target.queue()) ? target : null;
     }
 
     private void forget(ConsumerGroupReceivers receivers) {

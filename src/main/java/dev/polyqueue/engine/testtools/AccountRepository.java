@@ -47,6 +47,7 @@ class AccountRepository {
             UNION SELECT account FROM snapshot UNION SELECT account FROM account_clock
             UNION SELECT account FROM test_account
             UNION SELECT account FROM remote_function UNION SELECT account FROM event_source_mapping
+            UNION SELECT account FROM created_function
             """;
 
     private static final String DELETE_MOVE_TASKS = "DELETE FROM move_task WHERE account = :account";
@@ -99,6 +100,7 @@ class AccountRepository {
 
     private static final String DELETE_REST = """
             DELETE FROM work_request WHERE account = :account;
+            DELETE FROM created_function WHERE account = :account;
             DELETE FROM account_attributes WHERE account = :account
             """;
 
@@ -117,7 +119,8 @@ class AccountRepository {
      * {@code source} records the original ID. The message count is set after the messages have been copied.
      */
     private static final String INSERT_SNAPSHOT = """
-            INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, functions, mappings, messages)
+            INSERT INTO snapshot (account, name, taken_at, used_at, queues, topics, functions, mappings,
+              created_functions, messages)
             SELECT :account, :name, :now, :usedAt,
               (SELECT coalesce(jsonb_agg(to_jsonb(queue) || jsonb_build_object('consumer_groups', (
                  SELECT jsonb_agg(to_jsonb(consumer_group)
@@ -133,6 +136,7 @@ class AccountRepository {
                FROM remote_function WHERE account = :account AND NOT attached),
               (SELECT coalesce(jsonb_agg(to_jsonb(event_source_mapping)), '[]')
                FROM event_source_mapping WHERE account = :account AND NOT attached),
+              (SELECT coalesce(jsonb_agg(to_jsonb(created_function)), '[]') FROM created_function WHERE account = :account),
               0 AS messages
             """;
 
@@ -256,6 +260,10 @@ class AccountRepository {
             WHERE snapshot.account = :account AND snapshot.name = :name;
             INSERT INTO remote_function SELECT kept.* FROM snapshot
             CROSS JOIN LATERAL jsonb_populate_recordset(NULL::remote_function, snapshot.functions) AS kept
+            WHERE snapshot.account = :account AND snapshot.name = :name;
+            DELETE FROM created_function WHERE account = :account;
+            INSERT INTO created_function SELECT kept.* FROM snapshot
+            CROSS JOIN LATERAL jsonb_populate_recordset(NULL::created_function, snapshot.created_functions) AS kept
             WHERE snapshot.account = :account AND snapshot.name = :name
             """;
 

@@ -157,7 +157,15 @@ public final class ApiRequest implements Caller {
         return decodedBody;
     }
 
-    /** The body; empty if it is longer than {@link #MAX_BODY_BYTES}, or if the request {@link #isThrottled}. */
+    /** The SHA-256 digest of the body as it was sent, before any {@link BodyFilter}. */
+    public byte[] bodySha256() {
+        return exchange.body().sha256();
+    }
+
+    /**
+     * The body, without what a {@link BodyFilter} has discarded; empty if it is longer than {@link #MAX_BODY_BYTES}, or
+     * if the request {@link #isThrottled}.
+     */
     public byte[] body() {
         return body;
     }

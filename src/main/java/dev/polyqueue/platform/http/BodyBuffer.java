@@ -4,6 +4,8 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +23,31 @@ final class BodyBuffer {
 
     private final long contentLength;
     private final MemoryBudget budget;
+    private final @Nullable BodyFilter filter;
+
+    /** Only for a filtered body, whose digest cannot be computed afterwards. */
+    private final @Nullable MessageDigest digest;
+
+    /** The free space that a read needs. A filtered body may never fill it, and must not be read byte by byte. */
+    private final int minRoom;
 
     private volatile @Nullable Reservation reservation;
     private byte[] bytes = EMPTY;
-    private long length;
+    private long received;
+
+    /** The number of bytes that are kept. */
+    private int length;
+
     private boolean throttled;
+    private byte @Nullable [] sha256;
 
     /** @param contentLength negative if it is not known */
-    BodyBuffer(long contentLength, MemoryBudget budget) {
+    BodyBuffer(long contentLength, MemoryBudget budget, @Nullable BodyFilter filter) {
         this.contentLength = contentLength;
         this.budget = budget;
+        this.filter = filter;
+        this.digest = filter == null ? null : newDigest();
+        this.minRoom = filter == null ? 1 : FIRST_BYTES;
     }
 
     /**
@@ -40,22 +57,31 @@ final class BodyBuffer {
      * @return false at the end of the stream
      */
     boolean readFrom(InputStream in) throws IOException {
-        if (!isDropped() && length == bytes.length) {
+        if (!isDropped() && bytes.length - length < minRoom && bytes.length != contentLength) {
             grow();
         }
-        int count = isDropped()
-                ? in.read(new byte[FIRST_BYTES])
-                : in.read(bytes, (int) length, bytes.length - (int) length);
-        length += Math.max(0, count);
+        boolean dropped = isDropped();
+        int count = dropped ? in.read(new byte[FIRST_BYTES]) : in.read(bytes, length, bytes.length - length);
+        if (count > 0) {
+            received += count;
+            length += dropped ? 0 : keep(count);
+        }
         return count >= 0;
+    }
+
+    private int keep(int count) {
+        if (digest != null) {
+            digest.update(bytes, length, count);
+        }
+        return filter == null ? count : filter.filter(bytes, length, count);
     }
 
     /**
      * Reserves all memory for a large body at once. Otherwise concurrent requests could each get a part, and all fail.
      */
     private void grow() {
-        long capacity = Math.min(Math.max(FIRST_BYTES, 4L * bytes.length), ApiRequest.MAX_BODY_BYTES + 1);
-        if (contentLength >= 0 && (capacity > contentLength || capacity > SMALL_BYTES)) {
+        long capacity = Math.min(Math.max(FIRST_BYTES, 4L * bytes.length), ApiRequest.MAX_BODY_BYTES + minRoom);
+        if (contentLength >= 0 && (capacity > contentLength || (capacity > SMALL_BYTES && filter == null))) {
             capacity = contentLength;
         }
         if (capacity > SMALL_BYTES) {
@@ -68,11 +94,12 @@ final class BodyBuffer {
 
     /** Whether as many bytes have arrived as were announced. */
     boolean isComplete() {
-        return length == contentLength;
+        return received == contentLength;
     }
 
     boolean isTooLong() {
-        return Math.max(length, contentLength) > ApiRequest.MAX_BODY_BYTES;
+        long maxBytes = filter == null ? ApiRequest.MAX_BODY_BYTES : filter.maxBytes();
+        return Math.max(received, contentLength) > maxBytes || length > ApiRequest.MAX_BODY_BYTES;
     }
 
     /** Whether the memory budget had no room. */
@@ -84,14 +111,30 @@ final class BodyBuffer {
         return throttled || isTooLong();
     }
 
-    /** The bytes received so far; empty if the body was dropped. */
+    /** The bytes kept so far; empty if the body was dropped. */
     byte[] bytes() {
         if (isDropped()) {
             bytes = EMPTY;
         } else if (length != bytes.length) {
-            bytes = Arrays.copyOf(bytes, (int) length);
+            bytes = Arrays.copyOf(bytes, length);
         }
         return bytes;
+    }
+
+    /** The SHA-256 digest of the complete body as it was sent, with the parts that a filter has discarded. */
+    byte[] sha256() {
+        if (sha256 == null) {
+            sha256 = digest == null ? newDigest().digest(bytes()) : digest.digest();
+        }
+        return sha256;
+    }
+
+    private static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException(missing);
+        }
     }
 
     /** Returns the memory to the budget. */

@@ -69,13 +69,17 @@ public final class Exchange implements AsyncListener {
     private boolean closed;
 
     /** Takes the container's own request and response, and attaches itself to the request. */
-    Exchange(HttpServletRequest request, HttpServletResponse response, ClientLimits limits) {
+    Exchange(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            ClientLimits limits,
+            @Nullable BodyFilter filter) {
         this.request = request;
         this.response = response;
         this.limits = limits;
         boolean chunked = request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
         long length = request.getContentLengthLong();
-        this.body = new BodyBuffer(length < 0 && !chunked ? 0 : length, limits.budget());
+        this.body = new BodyBuffer(length < 0 && !chunked ? 0 : length, limits.budget(), filter);
         request.setAttribute(ATTRIBUTE, this);
     }
 

@@ -38,10 +38,14 @@ class HttpConfiguration {
 
     @Bean
     FilterRegistrationBean<Filter> nonBlockingIoFilter(
-            ClientLimits limits, PolyqueueSettings settings, AccessControl access, Environment environment) {
+            ClientLimits limits,
+            PolyqueueSettings settings,
+            AccessControl access,
+            BodyFilter.Selector filters,
+            Environment environment) {
         CrossSiteGuard guard = new CrossSiteGuard(allowedHosts(settings, environment), access.isSecured());
         return EarlyFilter.NON_BLOCKING_IO.register(
-                new NonBlockingIoFilter(limits, guard, settings.forwardedHeaders()));
+                new NonBlockingIoFilter(limits, guard, filters, settings.forwardedHeaders()));
     }
 
     /** The names in the settings, and those in the public URLs of the APIs. */

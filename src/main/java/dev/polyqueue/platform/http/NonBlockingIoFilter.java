@@ -20,9 +20,11 @@ final class NonBlockingIoFilter extends HttpFilter {
 
     private final transient ClientLimits limits;
     private final transient CrossSiteGuard guard;
+    private final transient BodyFilter.Selector filters;
     private final boolean trustsProxy;
 
-    NonBlockingIoFilter(ClientLimits limits, CrossSiteGuard guard, boolean trustsProxy) {
+    NonBlockingIoFilter(ClientLimits limits, CrossSiteGuard guard, BodyFilter.Selector filters, boolean trustsProxy) {
+        this.filters = filters;
         this.limits = limits;
         this.guard = guard;
         this.trustsProxy = trustsProxy;
@@ -33,7 +35,7 @@ final class NonBlockingIoFilter extends HttpFilter {
             throws IOException {
         Exchange exchange = Exchange.find(request);
         if (exchange == null) {
-            exchange = new Exchange(request, response, limits);
+            exchange = new Exchange(request, response, limits, filters.select(request));
             if (!exchange.readBody()) {
                 return;
             }

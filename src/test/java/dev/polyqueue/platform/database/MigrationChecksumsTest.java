@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 /** Flyway refuses a database that has run another text of a migration, so any edit would lock users out. */
 class MigrationChecksumsTest {
 
-    private static final Map<String, String> CHECKSUMS =
-            Map.of("V1__baseline.sql", "581b3caf", "V2__functions.sql", "de332031");
+    private static final Map<String, String> CHECKSUMS = Map.of(
+            "V1__baseline.sql", "581b3caf", "V2__functions.sql", "de332031", "V3__created_functions.sql", "c53ff8bf");
 
     @Test
     void versionedMigrationsNeverChange() throws IOException {

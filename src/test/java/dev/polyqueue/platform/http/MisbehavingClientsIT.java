@@ -189,6 +189,15 @@ class MisbehavingClientsIT {
     }
 
     @Test
+    void aZipThatTricklesIsCutAtItsDeadline() throws Exception {
+        try (Socket client =
+                connect(head("POST", "/2015-03-31/functions", "Content-Length: 60000000") + "{\"ZipFile\":\"")) {
+            await().pollInterval(Duration.ofMillis(200))
+                    .untilAsserted(() -> assertThatIOException().isThrownBy(() -> write(client, "x")));
+        }
+    }
+
+    @Test
     void bodiesThatNeverComeHoldNoThreadEvenIfTomcatRefusesTheRequest() throws Exception {
         for (String target : List.of(queue, "/%zz", "*", "/_polyqueue/faults")) {
             for (int i = 0; i < THREADS; i++) {

@@ -37,7 +37,7 @@ public final class TestExchange {
         MemoryBudget budget = new MemoryBudget(MemoryBudget.MIN_BYTES);
         ClientLimits limits = ClientLimits.of(new ConnectionLimits(100), Duration.ofMinutes(1), budget);
         return new ApiRequest(
-                new Exchange(request, new MockHttpServletResponse(), limits),
+                new Exchange(request, new MockHttpServletResponse(), limits, null),
                 new CrossSiteGuard(new AllowedHosts(List.of("queues.example")), false),
                 trustsProxy);
     }

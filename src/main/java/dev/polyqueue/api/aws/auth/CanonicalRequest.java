@@ -28,7 +28,7 @@ record CanonicalRequest(
         @Nullable String query,
         List<String> signedHeaders,
         Function<String, List<String>> headers,
-        byte[] body) {
+        byte[] bodySha256) {
 
     private static final String SIGNATURE = "X-Amz-Signature=";
 
@@ -43,7 +43,7 @@ record CanonicalRequest(
             text.append('\n');
         }
         text.append('\n').append(String.join(";", signedHeaders)).append('\n');
-        return text.append(HexFormat.of().formatHex(SigningSecret.sha256(body))).toString();
+        return text.append(HexFormat.of().formatHex(bodySha256)).toString();
     }
 
     /** Normalizes the path and encodes it a second time, as all services but S3 expect. */

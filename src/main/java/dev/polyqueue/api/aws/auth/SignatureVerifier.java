@@ -131,7 +131,7 @@ public final class SignatureVerifier {
                 request.query(),
                 authorization.signedHeaders(),
                 request::headers,
-                request.body());
+                request.bodySha256());
         String canonical = received.text();
         String toSign = CanonicalRequest.stringToSign(canonical, authorization.timestamp(), scope);
         if (!isSame(authorization.signature(), secret.sign(scope, toSign))
@@ -162,7 +162,7 @@ public final class SignatureVerifier {
                     received.query(),
                     received.signedHeaders(),
                     name -> name.equals(HOST) ? publicHost : request.headers(name),
-                    received.body());
+                    received.bodySha256());
             String toSign = CanonicalRequest.stringToSign(sent.text(), authorization.timestamp(), scope);
             if (isSame(authorization.signature(), secret.sign(scope, toSign))) {
                 return true;

@@ -40,7 +40,7 @@ public enum AwsError {
     LAMBDA_OPERATION_NOT_SUPPORTED(
             AwsErrorShape.SERVICE_NOT_SUPPORTED,
             "This request is for the AWS service lambda, but Polyqueue runs no functions. It has only event source "
-                    + "mappings with their tags, and the calls with which scripts create a function. To invoke a "
+                    + "mappings with their tags, and the calls with which scripts manage functions. To invoke a "
                     + "function, call its own endpoint. For anything else, run another emulator beside Polyqueue, "
                     + "and set AWS_ENDPOINT_URL_LAMBDA to that one."),
     PAGE_NOT_ALLOWED(AwsErrorShape.ACCESS_DENIED, "Access to the resource %s is denied. %s."),

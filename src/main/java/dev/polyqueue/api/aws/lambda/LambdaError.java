@@ -28,6 +28,7 @@ public enum LambdaError {
     UNKNOWN_VALUE("%s may only contain %s, not %s"),
     TOO_MANY("%s may have at most %s entries"),
     TOO_MANY_MAPPINGS("An account may have at most %s event source mappings"),
+    TOO_MANY_FUNCTIONS("An account may have at most %s created functions"),
     TOO_LONG("%s may have at most %s characters"),
     INVALID_PATTERN("Invalid filter pattern definition: %s"),
     NOT_FOR_SQS("Unsupported %s parameter for given event source type: it is not for SQS queues"),
@@ -42,7 +43,8 @@ public enum LambdaError {
     NOT_A_NUMBER("%s must be a whole number"),
     REQUEST_TOO_LARGE(
             LambdaErrorShape.REQUEST_TOO_LARGE,
-            "A request may have at most %s bytes. Polyqueue ignores the code of functions, so any small zip will do"),
+            "A request may have at most %s bytes, or %s with a zip. "
+                    + "Polyqueue ignores the code of functions, so any small zip will do"),
     THROTTLED(LambdaErrorShape.TOO_MANY_REQUESTS, "%s"),
     INTERNAL_ERROR(LambdaErrorShape.SERVICE, "An error occurred and the request cannot be processed."),
     FUNCTION_NOT_FOUND(

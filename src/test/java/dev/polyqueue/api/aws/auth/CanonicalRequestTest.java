@@ -52,7 +52,13 @@ class CanonicalRequestTest {
 
         assertThat(signature(
                         "service",
-                        new CanonicalRequest(method, sent, query, List.copyOf(all.keySet()), all::get, new byte[0])))
+                        new CanonicalRequest(
+                                method,
+                                sent,
+                                query,
+                                List.copyOf(all.keySet()),
+                                all::get,
+                                SigningSecret.sha256(new byte[0]))))
                 .isEqualTo(signature);
     }
 
@@ -69,7 +75,7 @@ class CanonicalRequestTest {
                 "Version=2010-05-08&Action=ListUsers",
                 List.of("content-type", "host", "x-amz-date"),
                 headers::get,
-                new byte[0]);
+                SigningSecret.sha256(new byte[0]));
 
         assertThat(request.text()).isEqualTo("""
                 GET

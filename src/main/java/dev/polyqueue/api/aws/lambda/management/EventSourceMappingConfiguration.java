@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.management;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.api.aws.lambda.MappingArn;
 import dev.polyqueue.api.aws.lambda.mapping.MappingDefinitions;
@@ -29,7 +30,7 @@ record EventSourceMappingConfiguration(
         String stateTransitionReason,
         @Nullable Integer batchSize,
         @Nullable Integer maximumBatchingWindowInSeconds,
-        @Nullable List<String> functionResponseTypes,
+        @JsonInclude(JsonInclude.Include.ALWAYS) @Nullable List<String> functionResponseTypes,
         @Nullable FilterCriteria filterCriteria,
         @Nullable ScalingConfig scalingConfig,
         @JsonProperty("KMSKeyArn") @Nullable String kmsKeyArn,

@@ -7,6 +7,7 @@ import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.MappingArn;
 import dev.polyqueue.api.aws.sqs.queue.SqsAccessControl;
 import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.QueueKey;
 import org.springframework.stereotype.Component;
 
@@ -31,7 +32,7 @@ public class LambdaAccessControl {
     }
 
     void checkFunction(AwsCaller caller, FunctionArn function) {
-        if (!caller.rights().allowsQueue(function.name())) {
+        if (!maySee(caller, function.key())) {
             throw notAllowed(caller, caller.action(), function.toString());
         }
     }
@@ -48,8 +49,11 @@ public class LambdaAccessControl {
     }
 
     boolean maySee(AwsCaller caller, EventSourceMapping mapping) {
-        return caller.rights().allowsQueue(mapping.queue().name())
-                && caller.rights().allowsQueue(mapping.function().name());
+        return caller.rights().allowsQueue(mapping.queue().name()) && maySee(caller, mapping.function());
+    }
+
+    boolean maySee(AwsCaller caller, FunctionKey function) {
+        return caller.rights().allowsQueue(function.name());
     }
 
     private static AwsException notAllowed(AwsCaller caller, String action, String resource) {

@@ -5,23 +5,28 @@ import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /**
- * The operations that init scripts call before they create a mapping. They succeed for a function with an endpoint, and
- * store nothing. For any other function, CreateFunction fails with 400, and the others with 404.
+ * The operations with which init scripts manage functions. They succeed for a function with an endpoint, and store only
+ * its name and timeout. For any other function, CreateFunction fails with 400, and the others with 404.
  */
 @ApiController(Api.LAMBDA)
 @RequestMapping("/2015-03-31/functions")
 class LambdaFunctionController {
 
-    record CreateFunctionRequest(@Nullable String functionName) {}
+    record CreateFunctionRequest(
+            @Nullable String functionName, @Nullable Integer timeout) {}
+
+    record UpdateFunctionConfigurationRequest(@Nullable Integer timeout) {}
 
     /** Any JSON object. */
     record IgnoredRequest() {}
@@ -39,7 +44,26 @@ class LambdaFunctionController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     FunctionConfiguration createFunction(@RequestBody CreateFunctionRequest request, AwsCaller caller) {
-        return functions.create(request.functionName(), caller);
+        return functions.create(request.functionName(), request.timeout(), caller);
+    }
+
+    /** Returns a page of the created and the declared functions that the caller may see, by name. */
+    @GetMapping
+    ListFunctionsResult listFunctions(
+            @RequestParam(name = "Marker", required = false) @Nullable String marker,
+            @RequestParam(name = "MaxItems", required = false) @Nullable Integer maxItems,
+            AwsCaller caller) {
+        return functions.list(marker, maxItems, caller);
+    }
+
+    /** Forgets that a function was created. Its mappings, its subscriptions and its declaration stay. */
+    @DeleteMapping("/{name}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void deleteFunction(
+            @PathVariable String name,
+            @RequestParam(name = "Qualifier", required = false) @Nullable String qualifier,
+            AwsCaller caller) {
+        functions.delete(name, qualifier, caller);
     }
 
     @GetMapping("/{name}")
@@ -54,14 +78,14 @@ class LambdaFunctionController {
 
     @PutMapping("/{name}/configuration")
     FunctionConfiguration updateFunctionConfiguration(
-            @PathVariable String name, @RequestBody IgnoredRequest request, AwsCaller caller) {
-        return functions.update(name, caller);
+            @PathVariable String name, @RequestBody UpdateFunctionConfigurationRequest request, AwsCaller caller) {
+        return functions.update(name, request.timeout(), caller);
     }
 
     @PutMapping("/{name}/code")
     FunctionConfiguration updateFunctionCode(
             @PathVariable String name, @RequestBody IgnoredRequest request, AwsCaller caller) {
-        return functions.update(name, caller);
+        return functions.update(name, null, caller);
     }
 
     @PostMapping("/{name}/policy")

@@ -5,52 +5,126 @@ import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
+import dev.polyqueue.api.aws.lambda.Page;
 import dev.polyqueue.api.aws.lambda.mapping.MappingService;
+import dev.polyqueue.engine.function.CreatedFunction;
+import dev.polyqueue.engine.function.CreatedFunctionService;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.function.RemoteFunction;
+import java.time.Duration;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 
-/** Answers for the functions that have an endpoint as if they existed, and stores nothing. */
+/**
+ * Finds every function that has an endpoint, and remembers the names and timeouts of those that were created. Nothing
+ * here changes where or how a function is invoked.
+ */
 @Service
 class LambdaFunctionService {
 
     private static final Logger log = LoggerFactory.getLogger(LambdaFunctionService.class);
 
+    private static final int MAX_CREATED = 1_000;
+    private static final int PAGE_SIZE = 50;
+
     private final MappingService mappings;
+    private final CreatedFunctionService created;
+    private final FunctionRegistry declared;
     private final Endpoints endpoints;
     private final LambdaAccessControl access;
 
-    LambdaFunctionService(MappingService mappings, Endpoints endpoints, LambdaAccessControl access) {
+    LambdaFunctionService(
+            MappingService mappings,
+            CreatedFunctionService created,
+            FunctionRegistry declared,
+            Endpoints endpoints,
+            LambdaAccessControl access) {
         this.mappings = mappings;
+        this.created = created;
+        this.declared = declared;
         this.endpoints = endpoints;
         this.access = access;
     }
 
-    FunctionConfiguration create(@Nullable String name, AwsCaller caller) {
-        return ignoreCode(function(name, caller), LambdaError.NO_ENDPOINT);
+    FunctionConfiguration create(@Nullable String name, @Nullable Integer timeout, AwsCaller caller) {
+        FunctionArn function = function(name, caller);
+        Endpoint endpoint = endpoint(function, LambdaError.NO_ENDPOINT);
+        remember(function, timeout);
+        return ignoreCode(function, endpoint);
     }
 
-    FunctionConfiguration update(String name, AwsCaller caller) {
-        return ignoreCode(function(name, caller), LambdaError.FUNCTION_NOT_FOUND);
+    /** @param timeout seconds; null keeps the timeout */
+    FunctionConfiguration update(String name, @Nullable Integer timeout, AwsCaller caller) {
+        FunctionArn function = function(name, caller);
+        Endpoint endpoint = endpoint(function, LambdaError.FUNCTION_NOT_FOUND);
+        if (timeout != null) {
+            remember(function, timeout);
+        }
+        return ignoreCode(function, endpoint);
     }
 
     FunctionConfiguration get(String name, AwsCaller caller) {
         FunctionArn function = function(name, caller);
-        if (endpoints.find(function.key()).isEmpty()) {
-            throw LambdaError.FUNCTION_NOT_FOUND.exception(function.name());
-        }
-        return FunctionConfiguration.of(function);
+        endpoint(function, LambdaError.FUNCTION_NOT_FOUND);
+        return describe(function);
     }
 
-    private FunctionConfiguration ignoreCode(FunctionArn function, LambdaError withoutEndpoint) {
-        Endpoint endpoint =
-                endpoints.find(function.key()).orElseThrow(() -> withoutEndpoint.exception(function.name()));
+    /** A qualifier names only a version, so the function then stays. */
+    void delete(String name, @Nullable String qualifier, AwsCaller caller) {
+        FunctionArn function = function(name, caller);
+        boolean forgotten = qualifier == null && function.qualifier() == null && created.delete(function.key());
+        if (!forgotten) {
+            endpoint(function, LambdaError.FUNCTION_NOT_FOUND);
+        }
+    }
+
+    ListFunctionsResult list(@Nullable String marker, @Nullable Integer maxItems, AwsCaller caller) {
+        Stream<FunctionKey> all = Stream.concat(
+                        created.list(caller.account(), caller.region()).stream().map(CreatedFunction::key),
+                        declared.current().byKey().values().stream()
+                                .filter(function -> !function.attached())
+                                .map(RemoteFunction::key))
+                .filter(key -> key.account().equals(caller.account())
+                        && key.region().equals(caller.region())
+                        && access.maySee(caller, key)
+                        && endpoints.find(key).isPresent())
+                .distinct();
+        String scope = "functions " + caller.account() + " " + caller.region();
+        Page<FunctionKey> page = Page.of(all, FunctionKey::name, scope, PAGE_SIZE, marker, maxItems);
+        return new ListFunctionsResult(
+                page.items().stream().map(FunctionArn::of).map(this::describe).toList(), page.nextMarker());
+    }
+
+    private void remember(FunctionArn function, @Nullable Integer seconds) {
+        long max = Endpoints.MAX_TIMEOUT.toSeconds();
+        if (seconds != null && (seconds < 1 || seconds > max)) {
+            throw LambdaError.OUT_OF_RANGE.exception("Timeout", 1, max, seconds);
+        }
+        Duration timeout = seconds == null ? null : Duration.ofSeconds(seconds);
+        if (!created.put(new CreatedFunction(function.key(), timeout), MAX_CREATED)) {
+            throw LambdaError.TOO_MANY_FUNCTIONS.exception(MAX_CREATED);
+        }
+    }
+
+    private FunctionConfiguration ignoreCode(FunctionArn function, Endpoint endpoint) {
         log.info(
-                "The code and the configuration of the function {} are ignored. Its events go to {}",
+                "The code of the function {} is ignored. Its events go to {}",
                 function.name(),
                 endpoint.urlWithoutSecrets());
-        return FunctionConfiguration.of(function);
+        return describe(function);
+    }
+
+    private FunctionConfiguration describe(FunctionArn function) {
+        return FunctionConfiguration.of(
+                function, mappings.timeout(function.key(), declared.current().definition(function.key())));
+    }
+
+    private Endpoint endpoint(FunctionArn function, LambdaError ifNone) {
+        return endpoints.find(function.key()).orElseThrow(() -> ifNone.exception(function.name()));
     }
 
     private FunctionArn function(@Nullable String name, AwsCaller caller) {

@@ -2,9 +2,12 @@ package dev.polyqueue.api.aws.lambda.management;
 
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.Leniency;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
 import dev.polyqueue.api.aws.lambda.MappingArn;
+import dev.polyqueue.api.aws.lambda.Page;
+import dev.polyqueue.api.aws.lambda.mapping.MappingMembers;
 import dev.polyqueue.api.aws.lambda.mapping.MappingService;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionKey;
@@ -21,11 +24,13 @@ class LambdaMappingService {
 
     private final MappingService mappings;
     private final LambdaAccessControl access;
+    private final Leniency leniency;
     private final AwsSettings settings;
 
-    LambdaMappingService(MappingService mappings, LambdaAccessControl access, AwsSettings settings) {
+    LambdaMappingService(MappingService mappings, LambdaAccessControl access, Leniency leniency, AwsSettings settings) {
         this.mappings = mappings;
         this.access = access;
+        this.leniency = leniency;
         this.settings = settings;
     }
 
@@ -38,7 +43,7 @@ class LambdaMappingService {
             access.checkAction(caller, "TagResource");
         }
         return EventSourceMappingConfiguration.of(
-                mappings.create(source, function, request.members(), request.tags()), "Creating");
+                mappings.create(source, function, members(request, caller), request.tags(), caller), "Creating");
     }
 
     EventSourceMappingConfiguration get(String uuid, AwsCaller caller) {
@@ -49,7 +54,8 @@ class LambdaMappingService {
         EventSourceMapping mapping = mapping(uuid, caller);
         access.checkSource(caller, mapping.queue());
         FunctionArn function = request.functionName() == null ? null : function(request.functionName(), caller);
-        return EventSourceMappingConfiguration.of(mappings.update(mapping, function, request.members()), "Updating");
+        return EventSourceMappingConfiguration.of(
+                mappings.update(mapping, function, members(request, caller), caller), "Updating");
     }
 
     EventSourceMappingConfiguration delete(String uuid, AwsCaller caller) {
@@ -71,7 +77,7 @@ class LambdaMappingService {
                 ? null
                 : mappings.function(caller.account(), caller.region(), functionName)
                         .key();
-        MappingService.Page page = mappings.list(
+        Page<EventSourceMapping> page = mappings.list(
                 caller.account(),
                 caller.region(),
                 mapping -> (sourceArn == null || mapping.queue().equals(source))
@@ -80,10 +86,7 @@ class LambdaMappingService {
                 marker,
                 maxItems);
         return new ListEventSourceMappingsResult(
-                page.mappings().stream()
-                        .map(EventSourceMappingConfiguration::of)
-                        .toList(),
-                page.nextMarker());
+                page.items().stream().map(EventSourceMappingConfiguration::of).toList(), page.nextMarker());
     }
 
     ResourceTags listTags(String arn, AwsCaller caller) {
@@ -96,6 +99,11 @@ class LambdaMappingService {
 
     void untag(String arn, List<String> keys, AwsCaller caller) {
         mappings.untag(tagged(arn, caller), keys);
+    }
+
+    private MappingMembers members(MappingRequest request, AwsCaller caller) {
+        return request.members(
+                member -> leniency.tolerates(caller, caller.action() + " has " + member + ", which is not for queues"));
     }
 
     private EventSourceMapping tagged(String resource, AwsCaller caller) {

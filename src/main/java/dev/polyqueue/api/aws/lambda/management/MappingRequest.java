@@ -13,6 +13,7 @@ import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ProvisionedPollerConf
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ScalingConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -51,11 +52,18 @@ record MappingRequest(
             "Topics",
             "TumblingWindowInSeconds");
 
-    /** @throws AwsException if a member for another kind of source has a value */
-    MappingMembers members() {
+    /** Those that scripts for other emulators often send for a queue. */
+    private static final List<String> COMMON_MISTAKES = List.of("MaximumRetryAttempts", "StartingPosition");
+
+    /**
+     * @param tolerates decides whether to ignore one of the common mistakes, given the member's name
+     * @throws AwsException if a member for another kind of source has a value
+     */
+    MappingMembers members(Predicate<String> tolerates) {
         for (String name : NOT_FOR_SQS) {
             JsonNode value = others.get(name);
-            if (value != null && !value.isNull() && !(value.isContainer() && value.isEmpty())) {
+            boolean given = value != null && !value.isNull() && !(value.isContainer() && value.isEmpty());
+            if (given && !(COMMON_MISTAKES.contains(name) && tolerates.test(name))) {
                 throw LambdaError.NOT_FOR_SQS.exception(name);
             }
         }

@@ -12,7 +12,6 @@ import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.MetricsConfig;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ProvisionedPollerConfig;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ScalingConfig;
 import dev.polyqueue.engine.function.EventSourceMapping;
-import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -193,9 +192,12 @@ public final class MappingDefinitions {
         return definition;
     }
 
-    /** Checks that a queue hides its messages for as long as a function may run, if that was declared. */
-    public static void checkTimeout(FunctionDefinition function, Duration visibilityTimeout) {
-        Duration timeout = function.timeout();
+    /**
+     * Checks that a queue hides its messages for as long as a function may run.
+     *
+     * @param timeout the function's; null if none was given
+     */
+    public static void checkTimeout(@Nullable Duration timeout, Duration visibilityTimeout) {
         if (timeout != null && visibilityTimeout.compareTo(timeout) < 0) {
             throw LambdaError.VISIBILITY_TIMEOUT.exception(visibilityTimeout.toSeconds(), timeout.toSeconds());
         }

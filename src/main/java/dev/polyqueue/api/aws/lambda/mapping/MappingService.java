@@ -1,14 +1,19 @@
 package dev.polyqueue.api.aws.lambda.mapping;
 
+import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.AwsSettings;
-import dev.polyqueue.api.aws.PageTokens;
+import dev.polyqueue.api.aws.Leniency;
+import dev.polyqueue.api.aws.Owners;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
 import dev.polyqueue.api.aws.lambda.LambdaSettings;
+import dev.polyqueue.api.aws.lambda.Page;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
+import dev.polyqueue.engine.function.CreatedFunction;
+import dev.polyqueue.engine.function.CreatedFunctionService;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
@@ -20,9 +25,10 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,6 +36,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -44,20 +51,25 @@ public class MappingService {
     private static final int MAX_MAPPINGS = 1_000;
 
     private static final int PAGE_SIZE = 100;
-    private static final int MAX_ITEMS = 10_000;
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /** @param nextMarker null on the last page */
-    public record Page(
-            List<EventSourceMapping> mappings, @Nullable String nextMarker) {}
-
     private final FunctionService functions;
+    private final CreatedFunctionService created;
+    private final Leniency leniency;
     private final QueueService queues;
     private final AwsSettings aws;
     private final LambdaSettings settings;
 
-    MappingService(FunctionService functions, QueueService queues, AwsSettings aws, LambdaSettings settings) {
+    MappingService(
+            FunctionService functions,
+            CreatedFunctionService created,
+            Leniency leniency,
+            QueueService queues,
+            AwsSettings aws,
+            LambdaSettings settings) {
         this.functions = functions;
+        this.created = created;
+        this.leniency = leniency;
         this.queues = queues;
         this.aws = aws;
         this.settings = settings;
@@ -90,13 +102,17 @@ public class MappingService {
         return FunctionArn.resolve(name, account, region, aws.oneRegion());
     }
 
-    /** @param function in the account and region of the queue */
+    /**
+     * Creates a mapping that the caller owns.
+     *
+     * @param function in the account and region of the queue
+     */
     public EventSourceMapping create(
-            QueueKey source, FunctionArn function, MappingMembers members, Map<String, String> tags) {
-        MappingDefinition definition = MappingDefinitions.tagged(define(source, function, members), tags);
+            QueueKey source, FunctionArn function, MappingMembers members, Map<String, String> tags, AwsCaller caller) {
+        MappingDefinition definition =
+                ownedBy(caller, MappingDefinitions.tagged(define(source, function, members), tags));
         Queue queue = queue(source);
-        MappingDefinitions.checkTimeout(
-                invocable(function.key()), queue.settings().visibilityTimeout());
+        checkTimeout(timeout(function.key(), invocable(function.key())), queue, caller);
         checkRoom(source.account());
         return unique(source, () -> functions.createMapping(source, definition));
     }
@@ -116,6 +132,31 @@ public class MappingService {
         MappingDefinition definition = define(source, FunctionArn.of(function), members);
         checkRoom(source.account());
         return functions.attach(source, new FunctionDefinition(endpoint, concurrency, null, false), definition);
+    }
+
+    /** The longer of the timeouts with which a function was declared and created; null if it has neither. */
+    public @Nullable Duration timeout(FunctionKey function, FunctionDefinition declared) {
+        return Stream.concat(
+                        Stream.ofNullable(declared.timeout()),
+                        created.find(function).map(CreatedFunction::timeout).stream())
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    private static MappingDefinition ownedBy(AwsCaller caller, MappingDefinition definition) {
+        return definition.withAttributes(Owners.set(definition.attributes(), caller));
+    }
+
+    private void checkTimeout(@Nullable Duration timeout, Queue queue, AwsCaller caller) {
+        try {
+            MappingDefinitions.checkTimeout(timeout, queue.settings().visibilityTimeout());
+        } catch (AwsException tooLong) {
+            String mistake = "%s for the queue %s: %s"
+                    .formatted(caller.action(), queue.key().name(), tooLong.getMessage());
+            if (!leniency.tolerates(caller, mistake)) {
+                throw tooLong;
+            }
+        }
     }
 
     /** Takes no lock, so simultaneous requests can each exceed the limit by one. */
@@ -149,27 +190,28 @@ public class MappingService {
     }
 
     /**
-     * Changes the members that are given. The queue need not exist, so that its mapping can still be disabled.
+     * Changes the members that are given, and makes the caller the owner. The queue need not exist, so that its mapping can still be disabled.
      *
      * @param function null keeps the function
      */
     public EventSourceMapping update(
-            EventSourceMapping mapping, @Nullable FunctionArn function, MappingMembers members) {
+            EventSourceMapping mapping, @Nullable FunctionArn function, MappingMembers members, AwsCaller caller) {
         if (function != null && !function.key().equals(mapping.function())) {
             if (mapping.attached()) {
                 throw LambdaError.ATTACHED.exception();
             }
-            FunctionDefinition target = invocable(function.key());
-            queues.find(mapping.queue())
-                    .ifPresent(queue -> MappingDefinitions.checkTimeout(
-                            target, queue.settings().visibilityTimeout()));
+            Duration timeout = timeout(function.key(), invocable(function.key()));
+            queues.find(mapping.queue()).ifPresent(queue -> checkTimeout(timeout, queue, caller));
         }
         return change(
                 mapping,
-                old -> MappingDefinitions.checkBatching(
-                        MappingDefinitions.change(
-                                function == null ? old : MappingDefinitions.withFunction(old, function), members),
-                        QueueNames.kindOf(mapping.queue().name())));
+                old -> ownedBy(
+                        caller,
+                        MappingDefinitions.checkBatching(
+                                MappingDefinitions.change(
+                                        function == null ? old : MappingDefinitions.withFunction(old, function),
+                                        members),
+                                QueueNames.kindOf(mapping.queue().name()))));
     }
 
     /** Returns the mapping as it last was. */
@@ -194,30 +236,19 @@ public class MappingService {
      *
      * @param wanted selects those of a queue or function, and those that the caller may see
      */
-    public Page list(
+    public Page<EventSourceMapping> list(
             String account,
             String region,
             Predicate<EventSourceMapping> wanted,
             @Nullable String marker,
             @Nullable Integer maxItems) {
-        if (maxItems != null && (maxItems < 1 || maxItems > MAX_ITEMS)) {
-            throw LambdaError.OUT_OF_RANGE.exception("MaxItems", 1, MAX_ITEMS, maxItems);
-        }
-        int size = maxItems == null ? PAGE_SIZE : Math.min(maxItems, PAGE_SIZE);
-        String scope = "mappings " + account + " " + region;
-        String after = marker == null
-                ? ""
-                : PageTokens.position(marker, scope).orElseThrow(LambdaError.INVALID_MARKER::exception);
-        List<EventSourceMapping> found = functions.listMappings(account, region).stream()
-                .filter(mapping -> mapping.id().toString().compareTo(after) > 0)
-                .filter(wanted)
-                .limit(size + 1L)
-                .toList();
-        return found.size() <= size
-                ? new Page(found, null)
-                : new Page(
-                        found.subList(0, size),
-                        PageTokens.of(scope, found.get(size - 1).id().toString()));
+        return Page.of(
+                functions.listMappings(account, region).stream().filter(wanted),
+                mapping -> mapping.id().toString(),
+                "mappings " + account + " " + region,
+                PAGE_SIZE,
+                marker,
+                maxItems);
     }
 
     private EventSourceMapping change(EventSourceMapping mapping, UnaryOperator<MappingDefinition> change) {

@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
+import dev.polyqueue.api.aws.lambda.mapping.MappingGuard;
 import dev.polyqueue.api.aws.sqs.message.SqsReceipts;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -16,6 +17,7 @@ import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.AccountWarnings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -54,6 +56,7 @@ final class Poller {
      */
     record Services(
             QueueService queues,
+            MappingGuard guard,
             MessageService messages,
             SqsReceipts receipts,
             Invoker invoker,
@@ -86,6 +89,9 @@ final class Poller {
 
     private Trigger trigger;
     private MessageFilter filter;
+
+    /** Whether the mapping's owner lacks a right at present. */
+    private boolean denied;
 
     /** Epoch milliseconds of real time. */
     private long pausedUntil = NOT_PAUSED;
@@ -151,6 +157,7 @@ final class Poller {
             if (queue != null) {
                 leases.follow(queue);
             }
+            checkOwner(queue);
             List.copyOf(batches).forEach(this::takeResult);
             takeMessages();
             dropOrReleaseWaiting(queue);
@@ -184,6 +191,17 @@ final class Poller {
         }
     }
 
+    /** Nothing announces a change of keys, so a denied mapping asks again after a pause. */
+    private void checkOwner(@Nullable Queue queue) {
+        Optional<String> refusal =
+                queue == null ? Optional.empty() : services.guard().refusal(trigger.mapping(), queue);
+        denied = refusal.isPresent();
+        if (denied && !stopped) {
+            refusal.ifPresent(reporter::denied);
+            realAlarm.setNoLaterThan(realNow() + PAUSE_MILLIS);
+        }
+    }
+
     private void takeResult(Batch batch) {
         batch.takeResult().ifPresent(result -> {
             progress++;
@@ -204,7 +222,8 @@ final class Poller {
 
     private void takeMessages() {
         try {
-            intake.take(filter).ifPresent(this::hold);
+            // A filter deletes messages, so a denied mapping accepts them all, and then releases them
+            intake.take(denied ? MessageFilter.compile(List.of()) : filter).ifPresent(this::hold);
         } catch (CompletionException failure) {
             if (!(EngineException.causeOf(failure) instanceof QueueNotFoundException)) {
                 pause(); // the database is unavailable, or the server is overloaded
@@ -224,7 +243,7 @@ final class Poller {
     private void dropOrReleaseWaiting(@Nullable Queue queue) {
         List<HeldMessage> unwanted = new ArrayList<>();
         UnaryOperator<List<HeldMessage>> stillWanted = waiting -> {
-            if (stopped) {
+            if (stopped || denied) {
                 unwanted.addAll(waiting);
                 return List.of();
             }
@@ -301,7 +320,7 @@ final class Poller {
     }
 
     private void receive(@Nullable Queue queue) {
-        accepting = filter.defect().isEmpty() && mayBeginBatch();
+        accepting = !denied && filter.defect().isEmpty() && mayBeginBatch();
         if (queue == null || !accepting || stopped || isPaused() || intake.isReceiving()) {
             return;
         }

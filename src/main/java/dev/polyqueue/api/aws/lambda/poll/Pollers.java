@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.lambda.poll;
 import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
+import dev.polyqueue.api.aws.lambda.mapping.MappingGuard;
 import dev.polyqueue.api.aws.sqs.message.SqsReceipts;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionRegistry;
@@ -78,6 +79,7 @@ public final class Pollers implements ServerConsumers, AutoCloseable {
             Endpoints endpoints,
             Receivers receivers,
             QueueService queues,
+            MappingGuard guard,
             MessageService messages,
             SqsReceipts receipts,
             Invoker invoker,
@@ -100,6 +102,7 @@ public final class Pollers implements ServerConsumers, AutoCloseable {
         executor.allowCoreThreadTimeOut(true);
         this.services = new Poller.Services(
                 queues,
+                guard,
                 messages,
                 receipts,
                 invoker,

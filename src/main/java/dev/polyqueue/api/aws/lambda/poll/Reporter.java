@@ -75,6 +75,10 @@ final class Reporter {
         remember("leaves a failed message in the queue", reason);
     }
 
+    void denied(String reason) {
+        warnTest(remember("is paused until its key has the rights again, or another key updates it", reason));
+    }
+
     void filtered(Queue queue, List<Receipt> receipts) {
         tell(observer -> observer.filtered(mapping.get(), queue, receipts));
     }

@@ -71,7 +71,9 @@ record DeclaredTrigger(
         Optional<Duration> timeout = visibilityTimeouts.apply(queue);
         if (timeout.isPresent()) {
             problems.check(
-                    queueLocation, AwsException.class, () -> MappingDefinitions.checkTimeout(target, timeout.get()));
+                    queueLocation,
+                    AwsException.class,
+                    () -> MappingDefinitions.checkTimeout(target.timeout(), timeout.get()));
         } else if (find(functions).isEmpty()) {
             problems.add(
                     queueLocation,

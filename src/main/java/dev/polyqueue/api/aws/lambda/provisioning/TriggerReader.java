@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.provisioning;
 
+import dev.polyqueue.api.aws.Owners;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.mapping.MappingDefinitions;
@@ -41,6 +42,8 @@ final class TriggerReader {
             MappingDefinition unused = change.apply(initial); // throws if the value breaks a rule
             return change;
         });
+        // What a file declares depends on no key
+        changes.put("owner", definition -> definition.withAttributes(Owners.remove(definition.attributes())));
         String queue = queue(section, problems);
         if (queue == null) {
             return null;

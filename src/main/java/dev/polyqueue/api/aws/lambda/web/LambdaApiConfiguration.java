@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.dispatch.ApiDetector;
 import dev.polyqueue.api.dispatch.ApiHandlerMapping;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.http.BodyFilter;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -15,6 +16,11 @@ class LambdaApiConfiguration {
     @Bean
     ApiHandlerMapping lambdaHandlerMapping() {
         return new ApiHandlerMapping(Api.LAMBDA);
+    }
+
+    @Bean
+    BodyFilter.Selector zipFilterSelector(AwsSettings settings) {
+        return request -> ZipFilter.select(request, settings);
     }
 
     @Bean

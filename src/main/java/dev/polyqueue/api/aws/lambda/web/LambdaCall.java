@@ -50,10 +50,7 @@ final class LambdaCall extends AwsCall {
         if (!request.path().contains(END_OF_VERSIONS) || request.method().equals("OPTIONS")) {
             return null;
         }
-        String path = request.pathWithinApplication();
-        if (path.startsWith(settings.pathPrefix() + "/")) {
-            path = path.substring(settings.pathPrefix().length());
-        }
+        String path = withoutPrefix(request.pathWithinApplication(), settings);
         if (!PATHS.matcher(path).matches()) {
             return null;
         }
@@ -61,6 +58,13 @@ final class LambdaCall extends AwsCall {
         return service == null || service.equals(ServiceSignals.LAMBDA)
                 ? new LambdaCall(request, settings, path)
                 : null;
+    }
+
+    /** Removes the public base URL's path, if the request has it. */
+    static String withoutPrefix(String path, AwsSettings settings) {
+        return path.startsWith(settings.pathPrefix() + "/")
+                ? path.substring(settings.pathPrefix().length())
+                : path;
     }
 
     /** Older clients end the path of a collection with a slash. */

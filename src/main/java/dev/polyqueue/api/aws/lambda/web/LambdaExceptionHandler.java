@@ -35,7 +35,7 @@ class LambdaExceptionHandler {
 
     @ExceptionHandler(BodyTooLongException.class)
     ResponseEntity<ErrorResponse> tooLong() {
-        return refused(LambdaError.REQUEST_TOO_LARGE.exception(ApiRequest.MAX_BODY_BYTES));
+        return refused(LambdaError.REQUEST_TOO_LARGE.exception(ApiRequest.MAX_BODY_BYTES, ZipFilter.MAX_BYTES));
     }
 
     @ExceptionHandler(OverloadedException.class)

@@ -16,6 +16,7 @@ import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.REDRIVE_POLICY;
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.SQS_MANAGED_SSE_ENABLED;
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.VISIBILITY_TIMEOUT;
 
+import dev.polyqueue.api.aws.Owners;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.engine.queue.Queue;
@@ -160,6 +161,9 @@ public final class QueueAttributes {
     public static QueueDefinition changed(
             Queue queue, QueueDefinition definition, Map<QueueAttribute, String> changes) {
         QueueDefinition changed = definition(apply(of(queue, definition), changes), definition.tags());
+        if (!changes.containsKey(REDRIVE_POLICY)) {
+            changed = changed.withAttributes(Owners.keep(definition.attributes(), changed.attributes()));
+        }
         DeduplicationScope inEffect = definition.settings().deduplicationScope();
         return Forwarding.changed(
                 changed.withSettings(changed.settings().withDeduplicationScope(inEffect)), Forwarding.of(definition));

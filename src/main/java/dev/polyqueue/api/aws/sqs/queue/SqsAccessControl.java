@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
 import dev.polyqueue.api.aws.AwsCaller;
+import dev.polyqueue.api.aws.AwsPrincipal;
 import dev.polyqueue.api.aws.action.SqsPermissions;
 import dev.polyqueue.api.aws.auth.Signer;
 import dev.polyqueue.api.aws.error.AwsError;
@@ -11,6 +12,7 @@ import dev.polyqueue.api.aws.policy.ResourcePolicy;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -26,6 +28,7 @@ import org.springframework.util.StringUtils;
 public class SqsAccessControl {
 
     private static final String SEND = "SendMessage";
+    private static final List<String> CONSUME = List.of("ReceiveMessage", "DeleteMessage");
     private static final String POLICY = QueueAttribute.POLICY.wireName();
 
     /**
@@ -89,8 +92,21 @@ public class SqsAccessControl {
      * consume them needs these rights too, or it would bypass the checks.
      */
     public void checkConsume(AwsCaller caller, QueueKey source) {
-        checkOnBehalf(caller, "ReceiveMessage", source);
-        checkOnBehalf(caller, "DeleteMessage", source);
+        CONSUME.forEach(action -> checkOnBehalf(caller, action, source));
+    }
+
+    /** Repeats {@link #checkConsume} for the owner of a mapping. */
+    public static void checkStillConsumes(AwsPrincipal owner, Queue source) {
+        for (String action : CONSUME) {
+            checkIdentity(owner, action, source.key());
+            checkPolicy(owner, action, source);
+        }
+    }
+
+    /** Repeats {@link #checkSend} for the owner of a redrive policy. */
+    static void checkStillSends(AwsPrincipal owner, Queue destination) {
+        checkIdentity(owner, SEND, destination.key());
+        checkPolicy(owner, SEND, destination);
     }
 
     private void checkOnBehalf(AwsCaller caller, String action, QueueKey key) {
@@ -100,14 +116,14 @@ public class SqsAccessControl {
         }
     }
 
-    private static void checkIdentity(AwsCaller caller, String action, QueueKey queue) {
+    private static void checkIdentity(AwsPrincipal caller, String action, QueueKey queue) {
         if (caller.signer() != null
                 && !(allows(caller, action) && caller.rights().allowsQueue(queue.name()))) {
             throw notAllowed(caller, action, QueueArn.of(queue).toString(), "identity");
         }
     }
 
-    private static void checkPolicy(AwsCaller caller, String action, Queue queue) {
+    private static void checkPolicy(AwsPrincipal caller, String action, Queue queue) {
         Signer signer = caller.signer();
         if (signer == null) {
             return;
@@ -131,7 +147,7 @@ public class SqsAccessControl {
         }
     }
 
-    private static boolean allows(AwsCaller caller, String action) {
+    private static boolean allows(AwsPrincipal caller, String action) {
         return caller.rights().allowsAction(permission(action))
                 || caller.rights().allowsAction(action);
     }
@@ -146,7 +162,7 @@ public class SqsAccessControl {
     }
 
     /** @param policyKind the kind of policy that would have to allow the action */
-    private static AwsException notAllowed(AwsCaller caller, String action, String resource, String policyKind) {
+    private static AwsException notAllowed(AwsPrincipal caller, String action, String resource, String policyKind) {
         String name = permissionName(action);
         return AwsError.NOT_AUTHORIZED.exception(
                 caller.arn(),

@@ -10,6 +10,7 @@ import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.QUEUE_ARN;
 
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.Leniency;
+import dev.polyqueue.api.aws.Owners;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
@@ -87,7 +88,7 @@ public class SqsQueueService implements ServerState {
             access.checkTagging(caller, key);
         }
         checkAccessToDeadLetterQueue(request.attributes(), key, caller);
-        create(key, withoutQueueNameAttribute(request, caller));
+        create(key, withoutQueueNameAttribute(request, caller), caller);
         return new CreateQueueResult(url(key, caller));
     }
 
@@ -136,11 +137,11 @@ public class SqsQueueService implements ServerState {
     }
 
     /** Creates the queue. Also succeeds if it exists with the request's attributes and tags (contract section 3.2). */
-    private void create(QueueKey key, CreateQueueRequest request) {
+    private void create(QueueKey key, CreateQueueRequest request, AwsCaller caller) {
         QueueKind kind = kindOf(request);
         Map<QueueAttribute, String> wanted = QueueAttributes.check(request.attributes(), kind);
         Tags.check(request.tags(), key.name());
-        QueueDefinition definition = QueueAttributes.newQueue(kind, wanted, request.tags());
+        QueueDefinition definition = withOwner(QueueAttributes.newQueue(kind, wanted, request.tags()), wanted, caller);
         createOrCompare(new QueueDraft(key, kind, definition), request.attributes(), wanted);
     }
 
@@ -282,7 +283,17 @@ public class SqsQueueService implements ServerState {
         checkAccessToDeadLetterQueue(request.attributes(), queue.key(), caller);
         Map<QueueAttribute, String> changes = QueueAttributes.check(request.attributes(), queue.kind());
         RedrivePolicy.check(request.attributes(), queue.key(), queue.kind(), DeadLetterCandidate.in(queues));
-        change(queue.key(), definition -> QueueAttributes.changed(queue, definition, changes));
+        change(
+                queue.key(),
+                definition -> withOwner(QueueAttributes.changed(queue, definition, changes), changes, caller));
+    }
+
+    /** Records who has set the redrive policy, for {@link RedrivePolicyGuard}. */
+    private static QueueDefinition withOwner(
+            QueueDefinition definition, Map<QueueAttribute, String> changes, AwsCaller caller) {
+        return changes.getOrDefault(QueueAttribute.REDRIVE_POLICY, "").isEmpty()
+                ? definition
+                : definition.withAttributes(Owners.set(definition.attributes(), caller));
     }
 
     /**

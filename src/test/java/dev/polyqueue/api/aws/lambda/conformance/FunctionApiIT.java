@@ -5,6 +5,7 @@ import static dev.polyqueue.api.aws.lambda.conformance.Management.assertInvalid;
 import static dev.polyqueue.api.aws.lambda.conformance.Management.assertNotFound;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -116,11 +117,24 @@ class FunctionApiIT {
     }
 
     @Test
-    void theErrorForALargeZipSaysThatASmallOneWillDo() {
-        SdkBytes large = SdkBytes.fromByteArrayUnsafe(new byte[ApiRequest.MAX_BODY_BYTES / 4 * 3]);
+    void theSignatureOfALargeRequestCoversItsZip() {
+        LambdaClient signing = Management.client(SharedServer.WITH_RIGHTS.get(), "OWNER", Sns.REGION);
+        SdkBytes large = SdkBytes.fromByteArrayUnsafe(new byte[13_000_000]);
 
-        assertError(413, "RequestTooLargeException", () -> create(client, "billing", large))
-                .contains("any small zip");
+        assertThat(create(signing, "large", large).functionName()).isEqualTo("large");
+        assertThat(signing.updateFunctionCode(
+                                request -> request.functionName("large").zipFile(large))
+                        .functionName())
+                .isEqualTo("large");
+    }
+
+    @Test
+    void onlyTheZipMayBeLarge() {
+        String body = "{\"FunctionName\":\"billing\",\"Description\":\"%s\"}"
+                .formatted("x".repeat(ApiRequest.MAX_BODY_BYTES));
+
+        assertThat(lambda.send("POST", "/2015-03-31/functions", body).statusCode())
+                .isEqualTo(413);
     }
 
     @Test
@@ -130,7 +144,6 @@ class FunctionApiIT {
     void theRestOfLambdaIsRefused() {
         assertError(400, "ServiceNotSupported", () -> client.invoke(request -> request.functionName("billing")))
                 .contains("runs no functions");
-        assertError(400, "ServiceNotSupported", client::listFunctions).contains("runs no functions");
         assertError(400, "ServiceNotSupported", client::listLayers).contains("runs no functions");
     }
 }

@@ -42,6 +42,13 @@ class ManagementWireIT {
     }
 
     @Test
+    @Contract(value = "6", evidence = Contract.Evidence.REPORTED)
+    void aMappingWithoutResponseTypesHasAnEmptyList() {
+        assertThat(lambda.send("POST", MAPPINGS, mapping()).body()).contains("\"FunctionResponseTypes\":[]");
+        assertThat(lambda.send("GET", MAPPINGS, "").body()).contains("\"FunctionResponseTypes\":[]");
+    }
+
+    @Test
     void anErrorHasItsTypeInAHeaderAndSpellsItsMessageByStatus() {
         HttpResponse<String> invalid = lambda.send("GET", MAPPINGS + "?MaxItems=many", "");
         HttpResponse<String> notFound = lambda.send("GET", MAPPINGS + "/" + UUID.randomUUID(), "");

@@ -1,0 +1,52 @@
+package dev.polyqueue.api.aws.sqs.queue;
+
+import dev.polyqueue.api.aws.AwsPrincipal;
+import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.engine.message.DeadLetterGuard;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stops a redrive policy while the key that set it may not send to the dead-letter queue. A removed key stops nothing:
+ * it can send no more messages this way, and replacing a key must not make poison messages return forever.
+ */
+@Component
+class RedrivePolicyGuard implements DeadLetterGuard {
+
+    private static final Logger log = LoggerFactory.getLogger(RedrivePolicyGuard.class);
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Owners owners;
+    private volatile long nextLogAt = System.nanoTime();
+
+    RedrivePolicyGuard(Owners owners) {
+        this.owners = owners;
+    }
+
+    @Override
+    public boolean allows(Queue source, Queue target) {
+        Optional<AwsPrincipal> owner = source.key().provider() == Provider.AWS
+                ? owners.find(source.definition().attributes(), source.key())
+                : Optional.empty();
+        try {
+            owner.ifPresent(found -> SqsAccessControl.checkStillSends(found, target));
+            return true;
+        } catch (AwsException denied) {
+            if (System.nanoTime() - nextLogAt >= 0) {
+                nextLogAt = System.nanoTime() + LOG_INTERVAL_NANOS;
+                log.warn(
+                        "The queue {} keeps its dead letters until the key that set its RedrivePolicy has the right"
+                                + " again, or another key sets it: {}",
+                        source.key().name(),
+                        denied.getMessage());
+            }
+            return false;
+        }
+    }
+}
