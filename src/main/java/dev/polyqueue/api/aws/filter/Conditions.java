@@ -10,7 +10,6 @@ import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.commons.lang3.Strings;
 import org.springframework.security.web.util.matcher.IpAddressMatcher;
 import software.amazon.event.ruler.JsonRuleCompiler;
 import tools.jackson.databind.JsonNode;
@@ -193,13 +192,13 @@ final class Conditions {
     }
 
     private static Predicate<String> stringOperator(String name, JsonNode operand) {
-        Strings strings = operand.has(IGNORE_CASE) ? Strings.CI : Strings.CS;
-        String text = (operand.has(IGNORE_CASE) ? operand.path(IGNORE_CASE) : operand).stringValue();
+        boolean ignoresCase = operand.has(IGNORE_CASE);
+        String text = (ignoresCase ? operand.path(IGNORE_CASE) : operand).stringValue();
         return switch (name) {
             case "exactly" -> text::equals;
-            case IGNORE_CASE -> text::equalsIgnoreCase;
-            case "prefix" -> value -> strings.startsWith(value, text);
-            case "suffix" -> value -> strings.endsWith(value, text);
+            case IGNORE_CASE -> new AnyCase(text)::matches;
+            case "prefix" -> ignoresCase ? new AnyCase(text)::isPrefixOf : value -> value.startsWith(text);
+            case "suffix" -> ignoresCase ? new AnyCase(text)::isSuffixOf : value -> value.endsWith(text);
             case WILDCARD -> Wildcard.parse(text)::matches;
             case CIDR -> network(text);
             default -> throw new InvalidPatternException("Unrecognized match type " + name);

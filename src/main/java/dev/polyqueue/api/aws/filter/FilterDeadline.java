@@ -28,8 +28,12 @@ public final class FilterDeadline {
         this.timeout = timeout;
     }
 
-    /** Called before each step of a loop over the message. */
-    void check() {
+    /**
+     * Called for each step of a loop over the message, and for each pattern, because it may have to be compiled again.
+     *
+     * @throws ExceededException if the time is up
+     */
+    public void check() {
         long now = System.nanoTime();
         if (!started) {
             started = true;

@@ -81,9 +81,14 @@ public final class MessageFilter {
         Element document = otherKeys.isEmpty()
                 ? Element.ofMembers(Map.of(BODY, content))
                 : Element.replacing(record, BODY, content);
-        return patterns.stream()
-                .map(text -> EventPattern.of(text, EVENT_BRIDGE))
-                .anyMatch(pattern -> allowsFormat(pattern, json.isPresent()) && pattern.matches(document, deadline));
+        for (String text : patterns) {
+            deadline.check();
+            EventPattern pattern = EventPattern.of(text, EVENT_BRIDGE);
+            if (allowsFormat(pattern, json.isPresent()) && pattern.matches(document, deadline)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The pattern's {@code body} decides whether JSON or other bodies can match. */

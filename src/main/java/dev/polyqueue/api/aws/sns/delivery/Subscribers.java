@@ -34,17 +34,21 @@ public final class Subscribers {
     private Subscribers() {}
 
     /**
-     * The confirmed subscriptions whose filter policy matches.
+     * For each message, the confirmed subscriptions whose filter policy matches. A policy is compiled at most once for
+     * all the messages, even if the topic's policies do not fit in the cache.
      *
      * @throws FilterDeadline.ExceededException if the time is up
      * @throws dev.polyqueue.api.aws.error.AwsException if a stored policy is invalid
      */
-    public static List<Subscription> of(Topic topic, SnsMessage message, FilterDeadline deadline) {
-        List<Subscription> chosen = new ArrayList<>();
+    public static List<List<Subscription>> of(Topic topic, List<SnsMessage> messages, FilterDeadline deadline) {
+        List<List<Subscription>> chosen = new ArrayList<>();
+        messages.forEach(message -> chosen.add(new ArrayList<>()));
         for (Subscriber subscriber : CONFIRMED.get(topic)) {
             FilterPolicy filter = filter(topic, subscriber);
-            if (filter == null || filter.matches(message.filterInput(subscriber.protocol()), deadline)) {
-                chosen.add(subscriber.subscription());
+            for (int i = 0; i < messages.size(); i++) {
+                if (filter == null || filter.matches(messages.get(i).filterInput(subscriber.protocol()), deadline)) {
+                    chosen.get(i).add(subscriber.subscription());
+                }
             }
         }
         return chosen;

@@ -1,11 +1,13 @@
 package dev.polyqueue.api.aws.sns.filter;
 
 import dev.polyqueue.api.aws.Limits;
+import dev.polyqueue.api.aws.filter.Element;
 import dev.polyqueue.api.aws.filter.EventPattern;
 import dev.polyqueue.api.aws.filter.FilterDeadline;
 import dev.polyqueue.api.aws.filter.InvalidPatternException;
 import dev.polyqueue.api.aws.sns.JsonAttribute;
 import dev.polyqueue.api.aws.sns.SnsError;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -50,9 +52,9 @@ public final class FilterPolicy {
 
     /** @throws FilterDeadline.ExceededException if the time is up */
     public boolean matches(FilterInput message, FilterDeadline deadline) {
-        return message.document(scope)
-                .filter(document -> pattern.matches(document, deadline))
-                .isPresent();
+        Optional<Element> document = message.document(scope);
+        deadline.check(); // even without a document, because compiling the policy took time
+        return document.isPresent() && pattern.matches(document.get(), deadline);
     }
 
     /**

@@ -18,6 +18,7 @@ import dev.polyqueue.api.aws.sns.delivery.Subscribers;
 import dev.polyqueue.engine.topic.DeduplicationId;
 import dev.polyqueue.engine.topic.Published;
 import dev.polyqueue.engine.topic.Publisher;
+import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -170,22 +171,23 @@ public class SnsPublishService {
         if (messages.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        FilterDeadline deadline = new FilterDeadline(settings.filterTimeout());
+        List<List<Subscription>> subscribers =
+                Subscribers.of(topic, messages, new FilterDeadline(settings.filterTimeout()));
         return publisher
                 .publish(
                         topic,
-                        messages.stream()
-                                .map(message -> entry(topic, message, deadline))
+                        IntStream.range(0, messages.size())
+                                .mapToObj(i -> entry(topic, messages.get(i), subscribers.get(i)))
                                 .toList())
                 .thenApply(all -> all.stream().map(each -> result(topic, each)).toList());
     }
 
-    private static Publisher.Entry entry(Topic topic, SnsMessage message, FilterDeadline deadline) {
+    private static Publisher.Entry entry(Topic topic, SnsMessage message, List<Subscription> subscribers) {
         String group = message.system(SnsMessage.MESSAGE_GROUP_ID);
         String id = message.system(SnsMessage.DEDUPLICATION_ID);
         return new Publisher.Entry(
                 message.draft(),
-                Subscribers.of(topic, message, deadline),
+                subscribers,
                 group == null || id == null ? null : DeduplicationId.of(topic, group, id));
     }
 

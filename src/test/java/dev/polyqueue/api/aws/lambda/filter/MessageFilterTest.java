@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.lambda.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.aws.filter.FilterDeadline;
 import java.time.Duration;
@@ -53,6 +54,16 @@ class MessageFilterTest {
             {"equals-ignore-case":"éB"}
             {"prefix":{"equals-ignore-case":"É"}}
             {"suffix":{"equals-ignore-case":"B"}}
+            {"equals-ignore-case":"straße"}
+            {"equals-ignore-case":"STRASSE"}
+            {"equals-ignore-case":"i"}
+            {"equals-ignore-case":"İ"}
+            {"prefix":{"equals-ignore-case":"straß"}}
+            {"prefix":{"equals-ignore-case":"i"}}
+            {"suffix":{"equals-ignore-case":"aße"}}
+            {"suffix":{"equals-ignore-case":"I"}}
+            {"anything-but":{"equals-ignore-case":"straße"}}
+            {"anything-but":{"equals-ignore-case":["straße","i"]}}
             {"wildcard":"*a*b"}
             {"anything-but":"ab"}
             {"anything-but":[5,6]}
@@ -76,6 +87,7 @@ class MessageFilterTest {
         String values = """
                 null true "true" "" [] {"a":1} "ab" "AB" "abc" "éb" "ÉB" "5" 5 5.0 50e-1 5.00001 0 -0.0 -0.5 1e400
                 12345678901234567891 "192.0.2.127" "192.0.2.128" "2001:DB8::1" "2001:db9::" ":::"
+                "straße" "STRASSE" "strasse" "STRAßE" "STRASSEN" "HAUPTSTRASSE" "i" "I" "ı" "İ" "i\u0307"
                 """;
         SoftAssertions softly = new SoftAssertions();
 
@@ -88,12 +100,29 @@ class MessageFilterTest {
         softly.assertAll();
     }
 
+    /** Event Ruler turns each half of a surrogate pair into a question mark. */
+    @Test
+    void anEmojiMatchesItselfWhenCaseIsIgnored() {
+        assertThat(matches("A😀", "{\"body\":[{\"equals-ignore-case\":\"a😀\"}]}"))
+                .isTrue();
+        assertThat(matches("bA😀", "{\"body\":[{\"suffix\":{\"equals-ignore-case\":\"a😀\"}}]}"))
+                .isTrue();
+    }
+
     @Test
     void aPatternCanLookAtBothTheRecordAndItsJsonBody() {
         String pattern = "{\"awsRegion\":[\"us-east-1\"],\"body\":{\"kind\":[1]}}";
 
         assertThat(matches("{\"kind\":1}", pattern)).isTrue();
         assertThat(matches("{\"kind\":2}", pattern)).isFalse();
+    }
+
+    @Test
+    void theDeadlineCoversPatternsForAnotherFormat() {
+        MessageFilter filter = MessageFilter.compile(List.of("{\"body\":{\"a\":[1]}}", "{\"body\":{\"b\":[1]}}"));
+
+        assertThatThrownBy(() -> filter.matches("{}", "plain", new FilterDeadline(Duration.ofNanos(-1))))
+                .isInstanceOf(FilterDeadline.ExceededException.class);
     }
 
     @Test
