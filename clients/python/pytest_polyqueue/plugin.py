@@ -1,6 +1,7 @@
 """The fixtures, settings and hooks of the plugin."""
 
 import contextlib
+import functools
 import os
 import shutil
 import sys
@@ -89,10 +90,18 @@ class Run:
         self._dead_endpoints.turn(endpoints)
 
     def guard_foreign_clients(self) -> None:
-        """Makes the calls of clients without an account fail in tests that use Polyqueue. Other tests may use them."""
+        """Makes clients without an account fail in Polyqueue tests, and keeps them offline after any account."""
         for client in clients_without_account().difference(self.foreign_clients):
             self.foreign_clients.add(client)
             client.meta.events.register_first("before-call.*.*", self._refuse_in_polyqueue_test)
+            # No event will do, because botocore emits them all even if moto answers the request
+            http = client._endpoint.http_session
+            http.send = functools.partial(self._send_before_any_account, http.send)
+
+    def _send_before_any_account(self, send: Callable[[Any], object], request: Any) -> object:
+        if self._has_had_account:  # the caller may be a thread or an exit handler that a Polyqueue test has left behind
+            raise RuntimeError(FOREIGN_CLIENT)
+        return send(request)
 
     def _refuse_in_polyqueue_test(self, model: Any, **_: object) -> None:
         if self.test_uses_polyqueue:

@@ -203,6 +203,51 @@ def test_a_client_that_another_test_has_cached_is_refused(project, aws):
     assert aws == []
 
 
+@pytest.mark.parametrize("account", ["per-test", "shared"])
+def test_a_client_that_is_older_than_the_plugin_reaches_only_moto(project, aws, monkeypatch, account):
+    monkeypatch.delenv("PYTEST_PLUGINS")
+    project.makeini(f"[pytest]\npolyqueue_account = {account}")
+    project.makeconftest(
+        """
+        import application, boto3, moto
+        sqs = boto3.client("sqs", "us-east-1", config=application.QUICK)
+        pytest_plugins = ["pytest_polyqueue"]
+        """
+    )
+    project.makepyfile(
+        """
+        import atexit, concurrent.futures, pytest
+        from conftest import sqs
+        from moto import mock_aws
+
+        worker = concurrent.futures.ThreadPoolExecutor(1)
+
+        def test_with_account(polyqueue):
+            worker.submit(print).result()
+            atexit.register(sqs.list_queues)
+
+        def test_other():
+            with pytest.raises(RuntimeError, match="could call AWS"):
+                worker.submit(sqs.list_queues).result()
+
+        @mock_aws
+        def test_moto():
+            sqs.create_queue(QueueName="mocked")
+
+        @mock_aws(config={"core": {"passthrough": {"services": ["sqs"]}}})
+        def test_passed_through():
+            with pytest.raises(RuntimeError, match="could call AWS"):
+                sqs.list_queues()
+        """
+    )
+
+    result = project.runpytest_subprocess()
+
+    assert aws == []
+    result.assert_outcomes(passed=4)
+    result.stderr.fnmatch_lines(["*atexit*", "RuntimeError*could call AWS*"])
+
+
 @pytest.mark.parametrize("option", ["--collect-only", "--help", "--fixtures"])
 def test_listings_start_no_server(project, aws, server_log, option):
     project.makeini(QUEUE_FILE)
