@@ -22,6 +22,10 @@ public class Owners {
     /** The attribute with the key's ID. */
     private static final String OWNER = "Owner";
 
+    // The key's name and account, by which policies go on naming it after it has been removed
+    private static final String OWNER_NAME = "OwnerName";
+    private static final String OWNER_ACCOUNT = "OwnerAccount";
+
     /** Begins the attributes with the condition keys of the owner's request. */
     private static final String CONDITION_KEY = "aws:";
 
@@ -42,9 +46,15 @@ public class Owners {
         Signer signer = caller.signer();
         if (signer != null) {
             changed.put(OWNER, signer.key().id());
+            changed.put(OWNER_NAME, caller.name());
+            changed.put(OWNER_ACCOUNT, caller.account());
             changed.putAll(caller.requestConditionKeys());
         }
         return changed;
+    }
+
+    public static boolean has(Map<String, String> attributes) {
+        return attributes.containsKey(OWNER);
     }
 
     /** Returns a copy without the owner. */
@@ -63,7 +73,7 @@ public class Owners {
     }
 
     private static boolean describesOwner(String attribute) {
-        return attribute.equals(OWNER) || attribute.startsWith(CONDITION_KEY);
+        return attribute.startsWith(OWNER) || attribute.startsWith(CONDITION_KEY);
     }
 
     /** The ID of the owner's key; empty if there is no owner, or if the server now accepts everyone. */
@@ -76,12 +86,19 @@ public class Owners {
      * {@link #keyId}, and if the key has been removed.
      */
     public Optional<AwsPrincipal> find(Map<String, String> attributes, QueueKey queue) {
-        Key<SigningSecret> key = keyId(attributes).map(keys::find).orElse(null);
-        String account = key == null ? null : key.account();
-        if (key == null || account == null) {
-            return Optional.empty();
-        }
+        return keyId(attributes).map(keys::find).flatMap(key -> owner(key, attributes, queue));
+    }
+
+    /** Like {@link #find}, but a removed key keeps its name and account, so that policies still apply to it. */
+    public Optional<AwsPrincipal> findEvenIfRemoved(Map<String, String> attributes, QueueKey queue) {
+        return find(attributes, queue).or(() -> keyId(attributes)
+                .map(id -> Key.removed(
+                        id, attributes.getOrDefault(OWNER_NAME, id), attributes.getOrDefault(OWNER_ACCOUNT, queue.account())))
+                .flatMap(key -> owner(key, attributes, queue)));
+    }
+
+    private Optional<AwsPrincipal> owner(Key<?> key, Map<String, String> attributes, QueueKey queue) {
         Signer signer = new Signer(key, queue.region(), wallClock.instant());
-        return Optional.of(new Owner(account, queue.region(), signer, attributes));
+        return Optional.ofNullable(key.account()).map(account -> new Owner(account, queue.region(), signer, attributes));
     }
 }

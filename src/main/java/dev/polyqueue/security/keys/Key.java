@@ -22,6 +22,11 @@ public record Key<S>(
         return new Key<>(id, secret, id, null, Rights.ALL, Quota.unlimited());
     }
 
+    /** Stands for a removed key in the policies that name it. It has no secret, and restricts nothing itself. */
+    public static Key<String> removed(String id, String name, String account) {
+        return new Key<>(id, "", name, account, Rights.ALL, Quota.unlimited());
+    }
+
     Key<S> withAccount(@Nullable String owner) {
         return new Key<>(id, secret, name, owner, rights, quota);
     }

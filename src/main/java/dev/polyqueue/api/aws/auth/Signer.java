@@ -9,4 +9,4 @@ import java.time.Instant;
  * @param region the region that the request is signed for
  * @param time when the signature was checked
  */
-public record Signer(Key<SigningSecret> key, String region, Instant time) {}
+public record Signer(Key<?> key, String region, Instant time) {}

@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
+import dev.polyqueue.api.aws.Owners;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;
@@ -129,6 +130,12 @@ public final class SqsSection implements ApiSection {
                                 ? " (takes effect only for new queues)"
                                 : ""));
             });
+            // What a file declares depends on no key, and setting the policy again removes its owner
+            String redrivePolicy = queue.attributes().get(QueueAttribute.REDRIVE_POLICY);
+            if (redrivePolicy != null && Owners.has(present.definition().attributes())) {
+                attributes.put(QueueAttribute.REDRIVE_POLICY, redrivePolicy);
+                differences.add("RedrivePolicy no longer depends on a key");
+            }
             Map<Forwarding, String> forwarded = Forwarding.of(present.definition());
             Map<Forwarding, String> destinations = queue.destinationNames();
             destinations

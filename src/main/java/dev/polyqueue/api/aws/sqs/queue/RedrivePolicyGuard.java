@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Stops a redrive policy while the key that set it may not send to the dead-letter queue. A removed key stops nothing:
- * it can send no more messages this way, and replacing a key must not make poison messages return forever.
+ * Stops a redrive policy while the key that set it may not send to the dead-letter queue. Removing the key does not
+ * stop it, because rotating a key must not make poison messages return forever, but neither does it lift a Deny.
  */
 @Component
 class RedrivePolicyGuard implements DeadLetterGuard {
@@ -32,7 +32,7 @@ class RedrivePolicyGuard implements DeadLetterGuard {
     @Override
     public boolean allows(Queue source, Queue target) {
         Optional<AwsPrincipal> owner = source.key().provider() == Provider.AWS
-                ? owners.find(source.definition().attributes(), source.key())
+                ? owners.findEvenIfRemoved(source.definition().attributes(), source.key())
                 : Optional.empty();
         try {
             owner.ifPresent(found -> SqsAccessControl.checkStillSends(found, target));

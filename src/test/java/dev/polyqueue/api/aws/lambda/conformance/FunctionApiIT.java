@@ -18,6 +18,11 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.lambda.model.AddPermissionResponse;
 import software.amazon.awssdk.services.lambda.model.CreateFunctionResponse;
@@ -117,7 +122,7 @@ class FunctionApiIT {
     }
 
     @Test
-    void theSignatureOfALargeRequestCoversItsZip() {
+    void aSignedRequestCanHaveALargeZip() {
         LambdaClient signing = Management.client(SharedServer.WITH_RIGHTS.get(), "OWNER", Sns.REGION);
         SdkBytes large = SdkBytes.fromByteArrayUnsafe(new byte[13_000_000]);
 
@@ -126,6 +131,34 @@ class FunctionApiIT {
                                 request -> request.functionName("large").zipFile(large))
                         .functionName())
                 .isEqualTo("large");
+    }
+
+    @Test
+    void aZipThatWasChangedAfterSigningIsRefused() {
+        SdkHttpClient http = UrlConnectionHttpClient.create();
+        SdkHttpClient tampering = new SdkHttpClient() {
+            @Override
+            public ExecutableHttpRequest prepareRequest(HttpExecuteRequest signed) {
+                String body = SdkBytes.fromInputStream(signed.contentStreamProvider().orElseThrow().newStream()).asUtf8String();
+                return http.prepareRequest(HttpExecuteRequest.builder()
+                        .request(signed.httpRequest())
+                        .contentStreamProvider(ContentStreamProvider.fromUtf8String(body.replaceFirst("AAAA", "AAAB")))
+                        .build());
+            }
+
+            @Override
+            public void close() {
+                http.close();
+            }
+        };
+        TestServer server = SharedServer.WITH_RIGHTS.get();
+        try (tampering;
+                LambdaClient tampered = Management.builder(server, "OWNER", Sns.REGION).httpClient(tampering).build()) {
+            assertError(403, "InvalidSignatureException", () -> create(tampered, "tampered", SdkBytes.fromByteArrayUnsafe(new byte[13_000_000])));
+        }
+
+        assertThat(Management.client(server, "OWNER", Sns.REGION).listFunctions().functions())
+                .noneMatch(function -> function.functionName().equals("tampered"));
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.aws.AwsKeys;
 import dev.polyqueue.api.aws.lambda.poll.Pollers;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.DeclaredQueues;
 import dev.polyqueue.security.keys.Keys;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.Slow;
@@ -30,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
-/** A mapping works only while its key has the rights for it: see {@code docs/operations/access-control.md}. */
+/** A mapping or a redrive policy works only while its key has the rights for it: see {@code docs/operations/access-control.md}. */
 @Slow
 @Execution(ExecutionMode.SAME_THREAD)
 class RevokedRightsIT {
@@ -188,6 +190,53 @@ class RevokedRightsIT {
 
         as("OWNER").updateEventSourceMapping(request -> request.uuid(mapping));
         assertInvokes();
+    }
+
+    @Test
+    void rotatingAKeyNeitherLiftsADenyNorStopsItsRedrivePolicy() throws IOException {
+        changeKeys("{id: OLD, name: MAPPER, secret: secret}");
+        String source = deniedRedrive("OLD");
+
+        changeKeys("{id: NEW, name: MAPPER, secret: secret}");
+        assertThat(canReceive(source)).isTrue();
+
+        owner.sqs.setQueueAttributes(request -> request.queueUrl(source + "-dead").attributesWithStrings(Map.of("Policy", "")));
+        assertThat(canReceive(source)).isFalse();
+        assertThat(canReceive(source + "-dead")).isTrue();
+    }
+
+    @Test
+    void aRedrivePolicyThatAFileDeclaresDependsOnNoKey() {
+        String source = deniedRedrive("MAPPER");
+        assertThat(canReceive(source)).isTrue();
+
+        DeclaredQueues files = server.bean(DeclaredQueues.class);
+        files.apply(files.of("""
+                sqs:
+                  queues:
+                    - {name: %1$s-source, region: %2$s, deadLetterQueue: {name: %1$s-source-dead, maxReceiveCount: 1}}
+                """.formatted(name, Sns.REGION), AccountMapping.AS_DECLARED));
+
+        assertThat(canReceive(source)).isFalse();
+        assertThat(canReceive(source + "-dead")).isTrue();
+    }
+
+    /** Returns the URL of a queue with an exhausted message, whose dead-letter queue denies the key that chose it. */
+    private String deniedRedrive(String key) {
+        String target = owner.sqs.createQueue(request -> request.queueName(name + "-source-dead")).queueUrl();
+        String policy = "{\"deadLetterTargetArn\":\"arn:aws:sqs:%s:%s:%s-source-dead\",\"maxReceiveCount\":1}".formatted(Sns.REGION, ACCOUNT, name);
+        String source = Sns.on(server, key).sqs
+                .createQueue(request -> request.queueName(name + "-source").attributesWithStrings(Map.of("RedrivePolicy", policy)))
+                .queueUrl();
+        owner.sqs.setQueueAttributes(request -> request.queueUrl(target)
+                .attributesWithStrings(Map.of("Policy", DENY_MAPPER.replace("ReceiveMessage", "SendMessage"))));
+        owner.sqs.sendMessage(request -> request.queueUrl(source).messageBody("poison"));
+        assertThat(canReceive(source)).isTrue();
+        return source;
+    }
+
+    private boolean canReceive(String queue) {
+        return !owner.sqs.receiveMessage(request -> request.queueUrl(queue).visibilityTimeout(0)).messages().isEmpty();
     }
 
     @Test
