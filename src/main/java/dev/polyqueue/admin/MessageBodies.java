@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -27,12 +28,6 @@ import tools.jackson.databind.node.StringNode;
 public final class MessageBodies {
 
     private static final int MAX_LAYERS = 8;
-
-    /** Keeps the digits of numbers, so that {@code 10.50} is found as it was written. */
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
 
     private MessageBodies() {}
 
@@ -110,55 +105,65 @@ public final class MessageBodies {
      * finds the keyword arguments of a Celery task by their names.
      */
     public static List<String> fields(byte[] body, String path) {
-        return valuesAt(body, List.of(path.split("\\.", -1))).stream()
-                .map(found -> text(found.value))
+        return find(body, List.of(path.split("\\.", -1))).stream()
+                .map(found -> found.value.text())
                 .distinct()
                 .toList();
     }
 
     /**
-     * Like {@link #fields}, but returns JSON values with their wrappers.
+     * Like {@link #fields}, but returns JSON values with their wrappers. A value that is larger than any that a check can
+     * expect is only outlined.
      *
      * @param path the names and array indexes; empty for each layer that is JSON
      */
     public static List<Content<JsonNode>> valuesAt(byte[] body, List<String> path) {
-        List<Content<JsonNode>> values = new ArrayList<>();
+        return find(body, path).stream().map(found -> found.with(found.value.toNode())).toList();
+    }
+
+    /** Reads a text as a JSON literal, or else as a string. Outlines a large value, like {@link #valuesAt}. */
+    public static JsonNode literal(String text) {
+        return JsonText.parse(text).map(JsonText::toNode).orElseGet(() -> StringNode.valueOf(text));
+    }
+
+    /** The strings, numbers, booleans and nulls in a JSON array; empty if the text is not one. */
+    public static List<JsonNode> scalarElements(String text) {
+        return JsonText.parse(text).map(JsonText::scalarElements).orElse(List.of());
+    }
+
+    private static List<Content<JsonText>> find(byte[] body, List<String> path) {
+        List<Content<JsonText>> values = new ArrayList<>();
         for (Content<String> layer : contents(body)) {
-            JsonNode root = parse(layer.value.strip());
-            Content<JsonNode> found = at(layer.with(root), path);
-            if (found.value.isMissingNode() && isCeleryCall(root)) {
-                found = at(layer.with(root.path(1)), path);
-            }
-            if (!found.value.isMissingNode()) {
-                values.add(0, found);
-            }
+            parse(layer.value)
+                    .flatMap(root -> at(layer.with(root), path)
+                            .or(() -> celeryKeywordArguments(root).flatMap(named -> at(layer.with(named), path))))
+                    .ifPresent(found -> values.add(0, found));
         }
         return values;
     }
 
-    /** Reads a text as a JSON literal, or else as a string. */
-    public static JsonNode literal(String text) {
-        JsonNode json = parseAny(text);
-        return json.isMissingNode() ? StringNode.valueOf(text) : json;
-    }
-
-    private static Content<JsonNode> at(Content<JsonNode> root, List<String> path) {
-        Content<JsonNode> found = root;
+    private static Optional<Content<JsonText>> at(Content<JsonText> root, List<String> path) {
+        Optional<Content<JsonText>> found = Optional.of(root);
         for (String step : path) {
-            if (found.value.isString()) {
-                found = found.inside(
-                        Wrapper.JSON_STRING, parse(found.value.stringValue().strip()));
-            }
-            JsonNode node = found.value;
-            found = found.with(
-                    node.isArray() && step.matches("[0-9]{1,9}") ? node.path(Integer.parseInt(step)) : node.path(step));
+            found = found.flatMap(MessageBodies::unquoted)
+                    .flatMap(parent -> parent.value.child(step).map(parent::with));
         }
         return found;
     }
 
+    private static Optional<Content<JsonText>> unquoted(Content<JsonText> content) {
+        return content.value.isString()
+                ? parse(content.value.text()).map(inner -> content.inside(Wrapper.JSON_STRING, inner))
+                : Optional.of(content);
+    }
+
     /** Celery's body is an array of positional arguments, keyword arguments and callbacks. */
-    private static boolean isCeleryCall(JsonNode node) {
-        return node.size() == 3 && node.path(0).isArray() && node.path(2).has("callbacks");
+    private static Optional<JsonText> celeryKeywordArguments(JsonText json) {
+        boolean isCall = json.isArray()
+                && json.child("0").filter(JsonText::isArray).isPresent()
+                && json.child("2").filter(last -> last.has("callbacks")).isPresent()
+                && !json.has("3");
+        return isCall ? json.child("1") : Optional.empty();
     }
 
     private static @Nullable Content<String> unwrap(Content<String> layer) {
@@ -169,12 +174,12 @@ public final class MessageBodies {
                     ? inner(layer, Wrapper.MNS, messageOfXmlNotification(text))
                     : null;
         }
-        JsonNode json = parse(text);
-        if (json.isMissingNode()) {
+        JsonText json = parse(text).orElse(null);
+        if (json == null) {
             return inner(layer, Wrapper.BASE64, fromBase64(text));
         }
         if (json.isString()) {
-            return inner(layer, Wrapper.JSON_STRING, json.stringValue());
+            return inner(layer, Wrapper.JSON_STRING, json.text());
         }
         if (json.has("TopicArn") || json.has("TopicOwner")) {
             return inner(layer, json.has("TopicArn") ? Wrapper.SNS : Wrapper.MNS, member(json, "Message"));
@@ -191,18 +196,17 @@ public final class MessageBodies {
         return text == null ? null : layer.inside(wrapper, text);
     }
 
-    private static @Nullable String member(JsonNode envelope, String name) {
-        return envelope.hasNonNull(name) ? text(envelope.path(name)) : null;
+    private static @Nullable String member(JsonText envelope, String name) {
+        return envelope.child(name).filter(value -> !value.isNull()).map(JsonText::text).orElse(null);
     }
 
     /** A CloudEvent embeds JSON data directly, so JSON in a string keeps its quotes: it was serialized twice. */
-    private static @Nullable String dataOfCloudEvent(JsonNode event) {
-        JsonNode data = event.path("data");
-        boolean isSerializedTwice = data.isString()
-                && (!event.has("datacontenttype")
-                        || text(event.path("datacontenttype")).contains("json"))
-                && parse(data.stringValue().strip()).isContainer();
-        return isSerializedTwice ? data.toString() : member(event, event.has("data_base64") ? "data_base64" : "data");
+    private static @Nullable String dataOfCloudEvent(JsonText event) {
+        boolean isJson = event.child("datacontenttype").map(type -> type.text().contains("json")).orElse(true);
+        return event.child("data")
+                .filter(data -> isJson && data.isString() && parse(data.text()).filter(JsonText::isContainer).isPresent())
+                .map(JsonText::toString)
+                .orElseGet(() -> member(event, event.has("data_base64") ? "data_base64" : "data"));
     }
 
     private static @Nullable String messageOfXmlNotification(String xml) {
@@ -242,21 +246,9 @@ public final class MessageBodies {
         }
     }
 
-    /** A missing node unless it is an object, an array or a string. */
-    private static JsonNode parse(String text) {
-        return !text.isEmpty() && "{[\"".indexOf(text.charAt(0)) >= 0 ? parseAny(text) : MissingNode.getInstance();
-    }
-
-    /** A missing node unless it is JSON. */
-    private static JsonNode parseAny(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JacksonException | NumberFormatException notJson) {
-            return MissingNode.getInstance();
-        }
-    }
-
-    private static String text(JsonNode node) {
-        return node.isString() ? node.stringValue() : node.toString();
+    /** Empty unless the text is an object, an array or a string. */
+    private static Optional<JsonText> parse(String text) {
+        String json = text.strip();
+        return !json.isEmpty() && "{[\"".indexOf(json.charAt(0)) >= 0 ? JsonText.parse(json) : Optional.empty();
     }
 }

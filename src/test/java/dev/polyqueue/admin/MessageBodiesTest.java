@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,19 @@ class MessageBodiesTest {
     void aPathContinuesIntoJsonInAString() {
         assertThat(MessageBodies.fields(bytes("{\"order\":" + quoted(ORDER) + "}"), "order.id"))
                 .containsExactly("42");
+    }
+
+    @Test
+    void aLargeValueIsOnlyOutlinedButItsPartsAreFound() {
+        String list = "[" + "{\"a\":[1]},".repeat(20_000) + "7]";
+        byte[] body = bytes("{\"list\":" + list + ", \"id\": 1, \"\\u0069d\": 42}");
+
+        assertThat(MessageBodies.valuesAt(body, List.of()).get(0).value()).hasToString("{\"list\":...,\"id\":...}");
+        assertThat(MessageBodies.valuesAt(body, List.of("list")).get(0).value()).hasToString("[...]");
+        assertThat(MessageBodies.fields(body, "list")).containsExactly(list);
+        assertThat(MessageBodies.fields(body, "list.19999.a")).containsExactly("[1]");
+        assertThat(MessageBodies.fields(body, "id")).containsExactly("42");
+        assertThat(MessageBodies.scalarElements(list)).hasToString("[7]");
     }
 
     @ParameterizedTest

@@ -325,6 +325,21 @@ class MemoryLimitIT {
         await().until(() -> Clients.messagesIn(sqs, queueUrl) == CLIENTS);
     }
 
+    /** As a tree, this body takes 50 MB. */
+    @Test
+    void twentyChecksOfABodyWithManySmallPartsAreAnswered() {
+        String nested = "[".repeat(100) + "]".repeat(100) + ",";
+        send(sqs, Clients.createQueue(sqs, "parts"), "{\"list\":[" + nested.repeat(5_000) + "1],\"id\":42}");
+        String check = "/_polyqueue/events?queue=parts&type=sent&atLeast=1&wait=0s&";
+
+        assertThat(onEachClient(() -> {
+                    assertThat(get(check + "body.id=42").statusCode()).isEqualTo(200);
+                    assertThat(get(check + "body.ids=42").body()).contains("(but body.id)");
+                    assertThat(get(check + "body.list=1").body()).contains("an array, not a number");
+                }))
+                .succeedsWithin(MAX_WAIT);
+    }
+
     /** As a tree for each {@code $or} branch, or as a state machine, each of these policies takes 15 MB or more. */
     @Test
     void theFilterPoliciesOfSubscriptionsDoNotFillTheHeap() {

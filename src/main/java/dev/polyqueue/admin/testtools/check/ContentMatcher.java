@@ -115,8 +115,8 @@ record ContentMatcher(boolean isRaw) {
         if (attribute.type().isEmpty() && FilterLanguage.isNumber(value)) {
             number.ifPresent(values);
         }
-        if (attribute.type().equals(SNS_ARRAY) && json.isArray()) {
-            json.forEach(values);
+        if (attribute.type().equals(SNS_ARRAY)) {
+            MessageBodies.scalarElements(value).forEach(values);
         }
         if (!json.isNumber() && !json.isString()) { // no filter has these, so the text of any type will do
             values.add(json);
