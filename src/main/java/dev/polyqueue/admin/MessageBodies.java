@@ -13,11 +13,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.cfg.JsonNodeFeature;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -118,7 +114,9 @@ public final class MessageBodies {
      * @param path the names and array indexes; empty for each layer that is JSON
      */
     public static List<Content<JsonNode>> valuesAt(byte[] body, List<String> path) {
-        return find(body, path).stream().map(found -> found.with(found.value.toNode())).toList();
+        return find(body, path).stream()
+                .map(found -> found.with(found.value.toNode()))
+                .toList();
     }
 
     /** Reads a text as a JSON literal, or else as a string. Outlines a large value, like {@link #valuesAt}. */
@@ -197,14 +195,21 @@ public final class MessageBodies {
     }
 
     private static @Nullable String member(JsonText envelope, String name) {
-        return envelope.child(name).filter(value -> !value.isNull()).map(JsonText::text).orElse(null);
+        return envelope.child(name)
+                .filter(value -> !value.isNull())
+                .map(JsonText::text)
+                .orElse(null);
     }
 
     /** A CloudEvent embeds JSON data directly, so JSON in a string keeps its quotes: it was serialized twice. */
     private static @Nullable String dataOfCloudEvent(JsonText event) {
-        boolean isJson = event.child("datacontenttype").map(type -> type.text().contains("json")).orElse(true);
+        boolean isJson = event.child("datacontenttype")
+                .map(type -> type.text().contains("json"))
+                .orElse(true);
         return event.child("data")
-                .filter(data -> isJson && data.isString() && parse(data.text()).filter(JsonText::isContainer).isPresent())
+                .filter(data -> isJson
+                        && data.isString()
+                        && parse(data.text()).filter(JsonText::isContainer).isPresent())
                 .map(JsonText::toString)
                 .orElseGet(() -> member(event, event.has("data_base64") ? "data_base64" : "data"));
     }

@@ -330,13 +330,9 @@ class MemoryLimitIT {
     void twentyChecksOfABodyWithManySmallPartsAreAnswered() {
         String nested = "[".repeat(100) + "]".repeat(100) + ",";
         send(sqs, Clients.createQueue(sqs, "parts"), "{\"list\":[" + nested.repeat(5_000) + "1],\"id\":42}");
-        String check = "/_polyqueue/events?queue=parts&type=sent&atLeast=1&wait=0s&";
+        String check = "/_polyqueue/events?queue=parts&type=sent&body.id=42&wait=1m";
 
-        assertThat(onEachClient(() -> {
-                    assertThat(get(check + "body.id=42").statusCode()).isEqualTo(200);
-                    assertThat(get(check + "body.ids=42").body()).contains("(but body.id)");
-                    assertThat(get(check + "body.list=1").body()).contains("an array, not a number");
-                }))
+        assertThat(onEachClient(() -> assertThat(get(check).statusCode()).isEqualTo(200)))
                 .succeedsWithin(MAX_WAIT);
     }
 

@@ -91,14 +91,18 @@ public class Owners {
 
     /** Like {@link #find}, but a removed key keeps its name and account, so that policies still apply to it. */
     public Optional<AwsPrincipal> findEvenIfRemoved(Map<String, String> attributes, QueueKey queue) {
-        return find(attributes, queue).or(() -> keyId(attributes)
-                .map(id -> Key.removed(
-                        id, attributes.getOrDefault(OWNER_NAME, id), attributes.getOrDefault(OWNER_ACCOUNT, queue.account())))
-                .flatMap(key -> owner(key, attributes, queue)));
+        return find(attributes, queue)
+                .or(() -> keyId(attributes)
+                        .map(id -> Key.removed(
+                                id,
+                                attributes.getOrDefault(OWNER_NAME, id),
+                                attributes.getOrDefault(OWNER_ACCOUNT, queue.account())))
+                        .flatMap(key -> owner(key, attributes, queue)));
     }
 
     private Optional<AwsPrincipal> owner(Key<?> key, Map<String, String> attributes, QueueKey queue) {
         Signer signer = new Signer(key, queue.region(), wallClock.instant());
-        return Optional.ofNullable(key.account()).map(account -> new Owner(account, queue.region(), signer, attributes));
+        return Optional.ofNullable(key.account())
+                .map(account -> new Owner(account, queue.region(), signer, attributes));
     }
 }

@@ -1,10 +1,10 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
 import dev.polyqueue.api.aws.AwsSettings;
+import dev.polyqueue.api.aws.Owners;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
-import dev.polyqueue.api.aws.Owners;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttributes;

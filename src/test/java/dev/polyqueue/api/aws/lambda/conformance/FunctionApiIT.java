@@ -139,7 +139,9 @@ class FunctionApiIT {
         SdkHttpClient tampering = new SdkHttpClient() {
             @Override
             public ExecutableHttpRequest prepareRequest(HttpExecuteRequest signed) {
-                String body = SdkBytes.fromInputStream(signed.contentStreamProvider().orElseThrow().newStream()).asUtf8String();
+                String body = SdkBytes.fromInputStream(
+                                signed.contentStreamProvider().orElseThrow().newStream())
+                        .asUtf8String();
                 return http.prepareRequest(HttpExecuteRequest.builder()
                         .request(signed.httpRequest())
                         .contentStreamProvider(ContentStreamProvider.fromUtf8String(body.replaceFirst("AAAA", "AAAB")))
@@ -153,11 +155,18 @@ class FunctionApiIT {
         };
         TestServer server = SharedServer.WITH_RIGHTS.get();
         try (tampering;
-                LambdaClient tampered = Management.builder(server, "OWNER", Sns.REGION).httpClient(tampering).build()) {
-            assertError(403, "InvalidSignatureException", () -> create(tampered, "tampered", SdkBytes.fromByteArrayUnsafe(new byte[13_000_000])));
+                LambdaClient tampered = Management.builder(server, "OWNER", Sns.REGION)
+                        .httpClient(tampering)
+                        .build()) {
+            assertError(
+                    403,
+                    "InvalidSignatureException",
+                    () -> create(tampered, "tampered", SdkBytes.fromByteArrayUnsafe(new byte[13_000_000])));
         }
 
-        assertThat(Management.client(server, "OWNER", Sns.REGION).listFunctions().functions())
+        assertThat(Management.client(server, "OWNER", Sns.REGION)
+                        .listFunctions()
+                        .functions())
                 .noneMatch(function -> function.functionName().equals("tampered"));
     }
 

@@ -200,7 +200,8 @@ class RevokedRightsIT {
         changeKeys("{id: NEW, name: MAPPER, secret: secret}");
         assertThat(canReceive(source)).isTrue();
 
-        owner.sqs.setQueueAttributes(request -> request.queueUrl(source + "-dead").attributesWithStrings(Map.of("Policy", "")));
+        owner.sqs.setQueueAttributes(
+                request -> request.queueUrl(source + "-dead").attributesWithStrings(Map.of("Policy", "")));
         assertThat(canReceive(source)).isFalse();
         assertThat(canReceive(source + "-dead")).isTrue();
     }
@@ -223,10 +224,15 @@ class RevokedRightsIT {
 
     /** Returns the URL of a queue with an exhausted message, whose dead-letter queue denies the key that chose it. */
     private String deniedRedrive(String key) {
-        String target = owner.sqs.createQueue(request -> request.queueName(name + "-source-dead")).queueUrl();
-        String policy = "{\"deadLetterTargetArn\":\"arn:aws:sqs:%s:%s:%s-source-dead\",\"maxReceiveCount\":1}".formatted(Sns.REGION, ACCOUNT, name);
-        String source = Sns.on(server, key).sqs
-                .createQueue(request -> request.queueName(name + "-source").attributesWithStrings(Map.of("RedrivePolicy", policy)))
+        String target = owner.sqs
+                .createQueue(request -> request.queueName(name + "-source-dead"))
+                .queueUrl();
+        String policy = "{\"deadLetterTargetArn\":\"arn:aws:sqs:%s:%s:%s-source-dead\",\"maxReceiveCount\":1}"
+                .formatted(Sns.REGION, ACCOUNT, name);
+        String source = Sns.on(server, key)
+                .sqs
+                .createQueue(request ->
+                        request.queueName(name + "-source").attributesWithStrings(Map.of("RedrivePolicy", policy)))
                 .queueUrl();
         owner.sqs.setQueueAttributes(request -> request.queueUrl(target)
                 .attributesWithStrings(Map.of("Policy", DENY_MAPPER.replace("ReceiveMessage", "SendMessage"))));
@@ -236,7 +242,10 @@ class RevokedRightsIT {
     }
 
     private boolean canReceive(String queue) {
-        return !owner.sqs.receiveMessage(request -> request.queueUrl(queue).visibilityTimeout(0)).messages().isEmpty();
+        return !owner.sqs
+                .receiveMessage(request -> request.queueUrl(queue).visibilityTimeout(0))
+                .messages()
+                .isEmpty();
     }
 
     @Test
