@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TracedMessage {
 
-    /** The system attribute in which the history keeps the name of an OCI channel. */
-    static final String CHANNEL = "Channel";
-
     private final long id;
     private final @Nullable String messageGroup;
     private final byte @Nullable [] body;
@@ -51,15 +48,6 @@ public final class TracedMessage {
     @Nullable
     public String messageGroup() {
         return messageGroup;
-    }
-
-    /** The name of its channel; empty if it has none. */
-    String channel() {
-        return channel(attributes);
-    }
-
-    static String channel(Attributes attributes) {
-        return attributes.system().getOrDefault(CHANNEL, "");
     }
 
     public byte @Nullable [] body() {

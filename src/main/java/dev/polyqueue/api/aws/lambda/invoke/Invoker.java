@@ -10,7 +10,7 @@ import dev.polyqueue.platform.push.PushExchange;
 import dev.polyqueue.platform.push.PushRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,8 +39,11 @@ public class Invoker implements ServerState {
     private final Permits places = new Permits();
     private final Set<Invocation> running = ConcurrentHashMap.newKeySet();
 
-    /** The URLs at which a function has ever answered. The one with the oldest answer is first. */
-    private final Set<String> answered = new LinkedHashSet<>();
+    /**
+     * The URLs at which a function is known to be up, each with the message that it has crashed on since its latest
+     * answer, if any. The one with the oldest answer is first.
+     */
+    private final Map<String, Optional<String>> answered = new LinkedHashMap<>();
 
     Invoker(PushClient client, InvokeSettings settings, MemoryBudget budget, InvocationMetrics metrics) {
         this.client = client;
@@ -63,11 +66,13 @@ public class Invoker implements ServerState {
             }
         });
         var unusedGrant = permit.granted()
-                .thenRun(() -> place.complete(new Place(permit, event -> invoke(endpoint, to, permit, event))));
+                .thenRun(() -> place.complete(
+                        new Place(permit, (messageId, event) -> invoke(endpoint, to, permit, messageId, event))));
         return place;
     }
 
-    private CompletableFuture<Outcome> invoke(Endpoint endpoint, HttpAddress to, Permit place, Supplier<byte[]> event) {
+    private CompletableFuture<Outcome> invoke(
+            Endpoint endpoint, HttpAddress to, Permit place, String messageId, Supplier<byte[]> event) {
         CompletableFuture<Boolean> bodyFreed = new CompletableFuture<>();
         PushExchange exchange = new PushExchange(
                 AnswerMemory.MAX_ANSWER_BYTES,
@@ -78,7 +83,9 @@ public class Invoker implements ServerState {
         var unused = invocation.outcome().thenRun(() -> bodyFreed.complete(true));
         var unusedEnd = exchange.ended().thenAccept(response -> {
             String url = endpoint.url().toString();
-            Outcome outcome = Outcomes.of(endpoint, response, exchange.isSent(), hasAnswered(url));
+            Outcome outcome = Outcomes.isClosed(response) && !blame(url, messageId)
+                    ? Outcomes.closed(endpoint)
+                    : Outcomes.of(endpoint, response, exchange.isSent());
             if (response.status() != 0 && outcome.kind().hasReachedFunction()) {
                 rememberAnswer(url);
             }
@@ -117,15 +124,22 @@ public class Invoker implements ServerState {
                 to, Map.of(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE, INVOCATION_TYPE, type), event);
     }
 
-    private synchronized boolean hasAnswered(String url) {
-        return answered.contains(url);
+    /**
+     * Decides whether a closed connection counts as a crash. Only one message is blamed after each answer: a close on
+     * another suggests a proxy without a function behind it, so the URL then counts as down until it answers again.
+     */
+    private synchronized boolean blame(String url, String messageId) {
+        Optional<String> message = Optional.of(messageId);
+        return answered.computeIfPresent(
+                        url, (same, blamed) -> blamed.isEmpty() || blamed.equals(message) ? message : null)
+                != null;
     }
 
     private synchronized void rememberAnswer(String url) {
         answered.remove(url);
-        answered.add(url);
+        answered.put(url, Optional.empty());
         if (answered.size() > MAX_REMEMBERED_URLS) {
-            answered.remove(answered.iterator().next());
+            answered.remove(answered.keySet().iterator().next());
         }
     }
 

@@ -25,19 +25,22 @@ final class Outcomes {
 
     private Outcomes() {}
 
-    /**
-     * @param sent whether the whole event has been written
-     * @param hasAnswered whether a function has ever answered at this URL
-     */
-    static Outcome of(Endpoint endpoint, PushResponse response, boolean sent, boolean hasAnswered) {
+    static boolean isClosed(PushResponse response) {
+        return response.status() == 0 && response.ending() == Ending.CLOSED;
+    }
+
+    /** The outcome of a closed connection that does not count as a crash. */
+    static Outcome closed(Endpoint endpoint) {
+        String reason = "cannot reach " + endpoint.urlWithoutSecrets() + ": it closed the connection without an answer";
+        return new Outcome(Kind.NOT_REACHED, oneLine(reason), new byte[0], true);
+    }
+
+    /** @param sent whether the whole event has been written */
+    static Outcome of(Endpoint endpoint, PushResponse response, boolean sent) {
         String url = endpoint.urlWithoutSecrets();
         int status = response.status();
         if (response.ending() == Ending.NOT_CONNECTED) {
             return failure(Kind.NOT_REACHED, "cannot reach " + url + ": " + response.failure());
-        }
-        if (status == 0 && response.ending() == Ending.CLOSED && !hasAnswered) {
-            String reason = "cannot reach " + url + ": it closed the connection without an answer";
-            return new Outcome(Kind.NOT_REACHED, oneLine(reason), new byte[0], true);
         }
         if (status == HttpStatus.TOO_MANY_REQUESTS.value()) {
             return failure(Kind.NOT_REACHED, url + " is throttling: it returned status 429");

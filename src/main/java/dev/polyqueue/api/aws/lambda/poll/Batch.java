@@ -4,6 +4,8 @@ import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.api.aws.lambda.invoke.Place;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,6 +68,12 @@ final class Batch {
         return suspect;
     }
 
+    /** Forgets its earlier attempts, because another batch has reached the function since. */
+    void functionIsUp() {
+        repeated = false;
+        suspect = false;
+    }
+
     /** Whether it has neither asked for a place nor been invoked. */
     boolean isIdle() {
         return place == null && invocation == null;
@@ -89,8 +97,11 @@ final class Batch {
         }
         List<byte[]> records = messages.stream().map(HeldMessage::record).toList();
         Set<String> ids = messages.stream().map(HeldMessage::id).collect(Collectors.toSet());
+        HeldMessage oldest = Collections.min(
+                messages, Comparator.comparingLong(message -> message.receipt().id()));
         // The answer is read on the invoker's thread, so that it is freed before the next large one is admitted.
-        invocation = place.join().invoke(() -> SqsEvent.of(records)).thenApply(outcome -> read(outcome, ids));
+        invocation =
+                place.join().invoke(oldest.id(), () -> SqsEvent.of(records)).thenApply(outcome -> read(outcome, ids));
         place = null;
         var unused = invocation.whenComplete((result, failure) -> onChange.run());
     }

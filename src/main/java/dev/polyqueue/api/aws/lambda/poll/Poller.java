@@ -209,13 +209,16 @@ final class Poller {
             batches.remove(batch);
             if (result.hasReachedFunction()) {
                 settler.settle(batch.messages(), result, definition());
+                batches.forEach(Batch::functionIsUp);
             } else {
                 batches.add(batch); // at the end, so that suspect batches take turns
                 if (batch.isSuspect()) {
                     settler.releaseFollowers(batch.messages());
                 }
                 pause();
-                suspectsWaitUntil = pausedUntil + HEAD_START_MILLIS;
+                if (result.mayBeDueToEvent()) {
+                    suspectsWaitUntil = pausedUntil + HEAD_START_MILLIS;
+                }
             }
         });
     }
@@ -273,16 +276,16 @@ final class Poller {
     }
 
     private void invoke(Batch batch) {
-        if (batch.isIdle() && !batch.isSuspect() && !isPaused()) {
+        if (batch.isIdle() && !batch.isSuspect() && !isPaused() && isBelowMaximumConcurrency()) {
             batch.askForPlace(trigger.endpoint());
         }
         batch.invokeIfPlaced();
     }
 
-    /** Tries one suspect batch at a time. Once the endpoint has answered another batch, a close is a failure. */
+    /** Tries one suspect batch at a time, until some batch reaches the function. */
     private void retrySuspect() {
         List<Batch> suspects = suspects();
-        if (suspects.isEmpty() || !suspects.stream().allMatch(Batch::isIdle)) {
+        if (isPaused() || suspects.isEmpty() || !suspects.stream().allMatch(Batch::isIdle)) {
             return;
         }
         if (realNow() < suspectsWaitUntil) {
@@ -307,11 +310,7 @@ final class Poller {
 
     private boolean isBelowMaximumConcurrency() {
         Integer max = definition().maximumConcurrency();
-        return max == null
-                || batches.stream()
-                                .filter(batch -> !batch.isSuspect() || !batch.isIdle())
-                                .count()
-                        < max;
+        return max == null || batches.stream().filter(batch -> !batch.isIdle()).count() < max;
     }
 
     /** A batch that has no memory to grow does not wait for the end of its window. */

@@ -225,7 +225,8 @@ class SnsPushSender implements PushSender {
                     "its escaped control characters alone exceed the limit of an event, which is " + MAX_EVENT_BYTES
                             + " bytes"));
         }
-        return functions.invoke(endpoint, () -> notification(push).event(push.subscription()));
+        return functions.invoke(
+                endpoint, push.publication().id(), () -> notification(push).event(push.subscription()));
     }
 
     private CompletableFuture<AttemptResult> discard(Push push, String reason) {

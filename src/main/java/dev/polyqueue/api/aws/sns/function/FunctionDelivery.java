@@ -64,13 +64,13 @@ public class FunctionDelivery {
      *
      * @param event called on another thread, and may block
      */
-    public CompletableFuture<AttemptResult> invoke(Endpoint endpoint, Supplier<byte[]> event) {
+    public CompletableFuture<AttemptResult> invoke(Endpoint endpoint, long messageId, Supplier<byte[]> event) {
         CompletableFuture<Place> place = invoker.awaitPlace(endpoint);
         waiting.put(place, endpoint.function().account());
         return place.whenComplete((granted, withdrawal) -> waiting.remove(place))
                 // A new server may need longer for the key that signs the event than an endpoint has to connect.
                 .thenCombine(keys.prepared(), (granted, prepared) -> granted)
-                .thenCompose(granted -> granted.invoke(event))
+                .thenCompose(granted -> granted.invoke(Long.toString(messageId), event))
                 .thenApply(FunctionDelivery::resultOf);
     }
 

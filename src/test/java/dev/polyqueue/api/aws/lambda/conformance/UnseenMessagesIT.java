@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -14,6 +15,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName;
 
-/** Messages that no function has seen. Each queue here allows one receive, so a second one makes a dead letter. */
+/** Messages that no function has seen. A queue here usually allows one receive, so a second one makes a dead letter. */
 @Contract(value = "4", evidence = Evidence.ASSUMED)
 class UnseenMessagesIT {
 
@@ -121,10 +125,7 @@ class UnseenMessagesIT {
             queue.map(members -> members.batchSize(1).scalingConfig(scaling -> scaling.maximumConcurrency(2)));
 
             await().until(queue.function::bodies, bodies -> bodies.containsAll(good));
-            await().until(() -> {
-                queue.advance(VISIBILITY_TIMEOUT);
-                return queue.visible() + queue.inFlight() == 0;
-            });
+            awaitEmptyAsTimePasses(queue);
             assertThat(aws.bodies(deadLetters)).containsExactlyInAnyOrderElementsOf(fatal);
         }
     }
@@ -145,10 +146,104 @@ class UnseenMessagesIT {
         }
     }
 
+    @Test
+    void aRedeploymentBehindAProxyCostsOnlyTheFirstBatchAReceive() {
+        try (MappedQueue queue = queue(false)) {
+            queue.map(members -> members.batchSize(1));
+            queue.send("before");
+            queue.awaitEmpty();
+
+            queue.function.answering(Answer.closed());
+            queue.send("a", "b", "c");
+            queue.function.awaitInvocations(4);
+            queue.awaitIdle();
+            queue.function.answering(SUCCESS);
+            awaitEmptyAsTimePasses(queue);
+
+            assertThat(aws.bodies(deadLetters)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aLoneMessageThatKeepsCrashingAFunctionBecomesADeadLetter() {
+        try (MappedQueue queue = queue(false, 3)) {
+            queue.map();
+            queue.send("before");
+            queue.awaitEmpty();
+
+            queue.function.answering(Answer.closed());
+            queue.send("fatal");
+            awaitEmptyAsTimePasses(queue);
+
+            assertThat(queue.function.bodies()).containsExactly("before", "fatal", "fatal", "fatal");
+            assertThat(aws.bodies(deadLetters)).containsExactly("fatal");
+        }
+    }
+
+    @Test
+    void aBatchThatWasClosedOnIsStillTriedWhileAnotherIsThrottled() {
+        try (MappedQueue queue = queue(false)) {
+            queue.function.answering(Answer.closed());
+            queue.send("a");
+            queue.map(members -> members.batchSize(1));
+            queue.function.awaitInvocations(1);
+            queue.function.answering(Answer.of(429, ""));
+            queue.send("b");
+            await().until(queue.function::bodies, bodies -> bodies.contains("b"));
+
+            queue.function.forgetInvocations();
+
+            assertThat(queue.function.awaitInvocations(3))
+                    .flatMap(FunctionEndpoint.Invocation::bodies)
+                    .contains("a");
+        }
+    }
+
+    @Test
+    void aHundredBatchesThatWereClosedOnStopTheReceivesAndThenRunSideBySide() {
+        try (MappedQueue queue = queue(false)) {
+            // Closing them all at once saves a pause after each.
+            CountDownLatch arrived = new CountDownLatch(100);
+            queue.function.handling(invocation -> {
+                arrived.countDown();
+                return arrived.await(1, TimeUnit.MINUTES) ? Answer.closed() : SUCCESS;
+            });
+            IntStream.range(0, 100).forEach(i -> queue.send("early"));
+            queue.map(new FunctionDefinition(queue.function.url(), 100, null, false), members -> members.batchSize(1));
+            queue.function.awaitInvocations(100);
+            queue.awaitIdle();
+
+            queue.send("late");
+            queue.function.forgetInvocations();
+            queue.function.awaitInvocations(2);
+            assertThat(queue.visible()).isEqualTo(1);
+
+            queue.update(members -> members.scalingConfig(scaling -> scaling.maximumConcurrency(3)));
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            queue.function.handling(invocation -> isFirst.getAndSet(false) ? SUCCESS : Answer.silent());
+            await().until(queue.function::openConnections, open -> open == 3);
+            queue.function.answering(SUCCESS);
+            assertThat(queue.visible()).isEqualTo(1);
+        }
+    }
+
+    private static void awaitEmptyAsTimePasses(MappedQueue queue) {
+        await().until(() -> {
+            queue.advance(VISIBILITY_TIMEOUT);
+            return queue.visible() + queue.inFlight() == 0;
+        });
+    }
+
     private MappedQueue queue(boolean fifo) {
+        return queue(fifo, 1);
+    }
+
+    private MappedQueue queue(boolean fifo, int maxReceiveCount) {
         Map<String, String> attributes = new HashMap<>(fifo ? Map.of("FifoQueue", "true") : Map.of());
         deadLetters = aws.queue(attributes);
-        attributes.put("RedrivePolicy", "{\"deadLetterTargetArn\":\"" + deadLetters + "\",\"maxReceiveCount\":1}");
+        attributes.put(
+                "RedrivePolicy",
+                "{\"deadLetterTargetArn\":\"" + deadLetters + "\",\"maxReceiveCount\":" + maxReceiveCount + "}");
         return new MappedQueue(aws, new FunctionEndpoint(), attributes);
     }
 }

@@ -337,7 +337,8 @@ class InvokerTest {
             Endpoint target = target("http://127.0.0.1:" + deaf.getLocalPort(), 1, SHORT);
             Place place = invoker.awaitPlace(target).join();
 
-            assertThat(place.invoke(() -> new byte[32 << 20]).join().reason()).contains("Timeout");
+            assertThat(place.invoke("message", () -> new byte[32 << 20]).join().reason())
+                    .contains("Timeout");
             await().until(invoker.awaitPlace(target)::isDone);
         }
     }
@@ -348,7 +349,7 @@ class InvokerTest {
         try (ServerSocket hasty = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Place place = invoker.awaitPlace(target("http://127.0.0.1:" + hasty.getLocalPort(), LONG))
                     .join();
-            CompletableFuture<Outcome> outcome = place.invoke(() -> new byte[32 << 20]);
+            CompletableFuture<Outcome> outcome = place.invoke("message", () -> new byte[32 << 20]);
             try (Socket connection = hasty.accept()) {
                 assertThat(connection.getInputStream().read()).isEqualTo('P');
                 connection
@@ -405,7 +406,7 @@ class InvokerTest {
 
     private CompletableFuture<Outcome> invoke(Endpoint target) {
         return invoker.awaitPlace(target)
-                .thenCompose(place -> place.invoke(() -> "{}".getBytes(StandardCharsets.UTF_8)));
+                .thenCompose(place -> place.invoke("message", () -> "{}".getBytes(StandardCharsets.UTF_8)));
     }
 
     private static Endpoint target(String url, Duration timeout) {
