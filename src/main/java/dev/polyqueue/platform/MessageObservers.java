@@ -1,6 +1,5 @@
 package dev.polyqueue.platform;
 
-import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -53,9 +52,9 @@ record MessageObservers(List<MessageObserver> observers) implements MessageObser
     }
 
     @Override
-    public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+    public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {
         for (MessageObserver observer : observers) {
-            observer.purged(queue, consumerGroups, channels);
+            observer.purged(queue, consumerGroups, ids);
         }
     }
 

@@ -299,7 +299,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
+    public CompletableFuture<List<Long>> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
         throw new UnsupportedOperationException();
     }
 

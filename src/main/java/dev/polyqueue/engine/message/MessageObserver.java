@@ -25,8 +25,8 @@ public interface MessageObserver {
     /** A consumer has changed how long messages are hidden. */
     default void visibilityChanged(Queue queue, List<VisibilityChange> changes, List<Settled> results) {}
 
-    /** Channels were purged. A {@code QueueListener} hears of the purge of a whole consumer group. */
-    default void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {}
+    /** Messages were purged with their channels. A {@code QueueListener} hears of the purge of a whole consumer group. */
+    default void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {}
 
     /** Messages were removed because their retention period was over. */
     default void expired(long queueId, List<Long> ids) {}

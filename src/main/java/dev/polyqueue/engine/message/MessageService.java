@@ -327,11 +327,9 @@ public class MessageService {
 
     /** Deletes the messages of the given channels from the given consumer groups. */
     public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return store.purge(queue, consumerGroups, channels).thenApply(hadMessages -> {
-            if (hadMessages) {
-                observer.purged(queue, consumerGroups, channels);
-            }
-            return hadMessages;
+        return store.purge(queue, consumerGroups, channels).thenApply(ids -> {
+            observer.purged(queue, consumerGroups, ids);
+            return !ids.isEmpty();
         });
     }
 

@@ -37,8 +37,8 @@ public interface MessageStore {
     /** Completes when all sends, deletions and visibility changes requested for a queue so far have ended. */
     CompletableFuture<?> awaitWrites(Queue queue);
 
-    /** Deletes the messages of the given channels from the given consumer groups. */
-    CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels);
+    /** Deletes the messages of the given channels from the given consumer groups. Completes with their IDs in ascending order; of a very large number, only with the latest. */
+    CompletableFuture<List<Long>> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels);
 
     /**
      * Moves visible messages that have reached the maximum receive count to the dead-letter group; completes with their

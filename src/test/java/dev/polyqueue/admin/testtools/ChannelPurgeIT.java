@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools;
 
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.oracle.bmc.queue.model.MessageMetadata;
 import com.oracle.bmc.queue.model.PurgeQueueDetails;
@@ -10,7 +11,14 @@ import com.oracle.bmc.queue.model.PutMessagesDetailsEntry;
 import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
 import com.oracle.bmc.queue.requests.PutMessagesRequest;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestServer;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,18 +46,49 @@ class ChannelPurgeIT {
         putToChannel("us");
         test.put(jobs, "no channel");
 
-        test.ociAdmin.purgeQueue(PurgeQueueRequest.builder()
-                .queueId(jobs)
-                .purgeQueueDetails(PurgeQueueDetails.builder()
-                        .purgeType(PurgeQueueDetails.PurgeType.Normal)
-                        .channelIds(List.of("us", "asia"))
-                        .build())
-                .build());
+        purgeChannels("us", "asia");
 
         assertThat(purged("")).containsExactly("us");
         test.ociAdmin.deleteQueue(DeleteQueueRequest.builder().queueId(jobs).build());
         assertThat(purged("&consumerGroup=primary&atLeast=3&wait=10s")).containsExactly("us", "eu", "no channel");
         assertThat(purged("&consumerGroup=audit")).containsExactly("eu", "us", "no channel");
+    }
+
+    @Test
+    void aMessageThatIsPutDuringThePurgeIsNotRecordedAsPurged() throws SQLException {
+        putToChannel("us");
+        TestDatabase database = TestServer.shared().database();
+        CompletableFuture<Void> purge;
+        try (Connection other = database.connect();
+                PreparedStatement lock =
+                        other.prepareStatement("SELECT 1 FROM delivery WHERE queue_id = ? FOR UPDATE")) {
+            other.setAutoCommit(false);
+            lock.setLong(
+                    1,
+                    TestServer.shared()
+                            .bean(QueueService.class)
+                            .ofAccount(test.view.path("account").stringValue())
+                            .get(0)
+                            .id());
+            lock.execute();
+            purge = CompletableFuture.runAsync(() -> purgeChannels("us"));
+            await().until(database::hasLockWaiter);
+
+            putToChannel("us");
+        }
+        purge.join();
+
+        assertThat(purged("")).hasSize(1);
+    }
+
+    private void purgeChannels(String... channels) {
+        test.ociAdmin.purgeQueue(PurgeQueueRequest.builder()
+                .queueId(jobs)
+                .purgeQueueDetails(PurgeQueueDetails.builder()
+                        .purgeType(PurgeQueueDetails.PurgeType.Normal)
+                        .channelIds(List.of(channels))
+                        .build())
+                .build());
     }
 
     private List<String> purged(String query) {

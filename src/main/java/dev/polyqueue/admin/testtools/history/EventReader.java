@@ -61,18 +61,15 @@ final class EventReader {
     }
 
     private void add(LoggedEvent logged, long number) {
-        if (logged.type() == EventType.PURGED) { // logged once for all messages
-            pending
-                    .in(
-                            (InQueue) logged.source(),
-                            TracedMessage.channel(logged.message().attributes()))
-                    .stream()
+        if (logged.type() == EventType.PURGED && logged.message().id() == 0) { // logged once for all messages
+            pending.in((InQueue) logged.source()).stream()
                     .sorted(Comparator.comparingLong(TracedMessage::id))
                     .forEach(message -> addToPendingCopies(number, logged, message));
             return;
         }
         TracedMessage message = message(logged);
-        if (logged.type() == EventType.EXPIRED && !message.copies().isEmpty()) { // logged without its consumer group
+        boolean isForAllGroups = logged.type() == EventType.EXPIRED || logged.type() == EventType.PURGED;
+        if (isForAllGroups && !message.copies().isEmpty()) {
             addToPendingCopies(number, logged, message);
         } else {
             add(number, logged, logged.source(), message);

@@ -9,7 +9,6 @@ import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Message;
@@ -71,13 +70,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     sent.duplicate() ? EventType.DEDUPLICATED : sent.dropped() ? EventType.DROPPED : EventType.SENT,
                     now,
                     new InQueue(queue, messages.get(i).recipients()),
-                    logged(
-                            sent.id(),
-                            sent.sequence(),
-                            message.messageGroup(),
-                            message.channel(),
-                            message.body(),
-                            message.attributes()),
+                    logged(sent.id(), sent.sequence(), message.messageGroup(), message.body(), message.attributes()),
                     sent.visibleAt(),
                     0,
                     ""));
@@ -101,7 +94,6 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                             message.id(),
                             message.sequence(),
                             message.messageGroup(),
-                            message.channel(),
                             message.body(),
                             message.attributes()),
                     delivery.receipt().visibleAt(),
@@ -165,7 +157,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     private static LoggedEvent settled(
             EventType type, long now, Queue queue, Receipt receipt, long visibleAt, String reason) {
         LoggedMessage message = queue.isFifo()
-                ? logged(0, receipt.id(), receipt.messageGroup(), null, null, Attributes.NONE)
+                ? logged(0, receipt.id(), receipt.messageGroup(), null, Attributes.NONE)
                 : new LoggedMessage(receipt.id());
         InQueue source = InQueue.of(queue, receipt.consumerGroupId());
         return new LoggedEvent(type, now, source, message, visibleAt, receipt.receiveCount(), reason);
@@ -175,13 +167,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     public void expired(long queueId, List<Long> ids) {
         Queue queue = queues.get(queueId);
         if (queue != null) {
-            long now = clocks.now(queue.account());
-            InQueue source = new InQueue(queue, queue.allConsumerGroups());
-            add(
-                    queue,
-                    ids.stream()
-                            .map(id -> new LoggedEvent(EventType.EXPIRED, now, source, new LoggedMessage(id)))
-                            .toList());
+            logRemoval(EventType.EXPIRED, queue, queue.allConsumerGroups(), ids);
         }
     }
 
@@ -220,7 +206,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     @Override
     public void deleted(Queue queue) {
-        logPurge(queue, queue.allConsumerGroups(), null);
+        logPurge(queue, queue.allConsumerGroups());
         queues.remove(queue.id());
     }
 
@@ -230,27 +216,29 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                 before,
                 before.allConsumerGroups().stream()
                         .filter(old -> after.consumerGroup(old.id()).isEmpty())
-                        .toList(),
-                null);
+                        .toList());
     }
 
     @Override
-    public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        channels.forEach(channel -> logPurge(queue, consumerGroups, channel));
+    public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {
+        logRemoval(EventType.PURGED, queue, consumerGroups, ids);
     }
 
-    /**
-     * Logs one event for the whole purge. {@link EventReader} works out which messages it affected.
-     *
-     * @param channel null for all messages
-     */
-    private void logPurge(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel) {
+    /** Logs one event for the whole purge. {@link EventReader} works out which messages it affected. */
+    private void logPurge(Queue queue, List<ConsumerGroup> consumerGroups) {
         if (!consumerGroups.isEmpty() && queues.containsKey(queue.id())) {
-            long now = clocks.now(queue.account());
-            InQueue source = new InQueue(queue, consumerGroups);
-            LoggedMessage any = logged(0, 0, null, channel, null, Attributes.NONE);
-            add(queue, List.of(new LoggedEvent(EventType.PURGED, now, source, any)));
+            logRemoval(EventType.PURGED, queue, consumerGroups, List.of(0L));
         }
+    }
+
+    private void logRemoval(EventType type, Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {
+        long now = clocks.now(queue.account());
+        InQueue source = new InQueue(queue, consumerGroups);
+        add(
+                queue,
+                ids.stream()
+                        .map(id -> new LoggedEvent(type, now, source, new LoggedMessage(id)))
+                        .toList());
     }
 
     /** Logs the skipped subscriptions without a reason; {@link SourceNames#reason} works that out on demand. */
@@ -343,15 +331,9 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     }
 
     private static LoggedMessage logged(
-            long id,
-            long sequence,
-            @Nullable String messageGroup,
-            @Nullable Channel channel,
-            byte @Nullable [] body,
-            Attributes attributes) {
+            long id, long sequence, @Nullable String messageGroup, byte @Nullable [] body, Attributes attributes) {
         String name = messageGroup != null ? messageGroup : attributes.system().getOrDefault(MESSAGE_GROUP, "");
-        Map<String, String> system = channel == null ? Map.of() : Map.of(TracedMessage.CHANNEL, channel.name());
-        return new LoggedMessage(id, sequence, 0, name, body, new Attributes(attributes.user(), system));
+        return new LoggedMessage(id, sequence, 0, name, body, new Attributes(attributes.user(), Map.of()));
     }
 
     private void add(Queue queue, List<LoggedEvent> events) {

@@ -6,11 +6,10 @@ import dev.polyqueue.engine.queue.QueueKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that the events so far have left in each consumer group and channel. A purge is logged without its
+ * The messages that the events so far have left in each consumer group. A purge is logged without its
  * messages, and finds them here without looking at any others.
  */
 final class PendingMessages {
@@ -23,8 +22,8 @@ final class PendingMessages {
         }
     }
 
-    /** Each message's latest event, by consumer group, channel and {@link #key}. */
-    private final Map<Group, Map<String, Map<Object, MessageEvent>>> groups = new HashMap<>();
+    /** Each message's latest event, by consumer group and {@link #key}. */
+    private final Map<Group, Map<Object, MessageEvent>> groups = new HashMap<>();
 
     void update(MessageEvent event) {
         if (!(event.source() instanceof InQueue in)
@@ -38,9 +37,7 @@ final class PendingMessages {
             if (event.type().isEnd()) {
                 remove(group, message);
             } else {
-                groups.computeIfAbsent(group, added -> new HashMap<>())
-                        .computeIfAbsent(message.channel(), added -> new HashMap<>())
-                        .put(key(message), event);
+                groups.computeIfAbsent(group, added -> new HashMap<>()).put(key(message), event);
             }
         }
     }
@@ -62,36 +59,24 @@ final class PendingMessages {
         return source.consumerGroups().stream().anyMatch(group -> latest(new Group(source, group), message) != null);
     }
 
-    /**
-     * Lists the messages of the source's consumer groups, in no order.
-     *
-     * @param channel empty for all messages
-     */
-    List<TracedMessage> in(InQueue source, String channel) {
+    /** Lists the messages of the source's consumer groups, in no order. */
+    List<TracedMessage> in(InQueue source) {
         return source.consumerGroups().stream()
-                .map(group -> groups.getOrDefault(new Group(source, group), Map.of()))
-                .flatMap(channels ->
-                        channel.isEmpty() ? channels.values().stream() : Stream.ofNullable(channels.get(channel)))
-                .flatMap(messages -> messages.values().stream())
+                .flatMap(group -> groups.getOrDefault(new Group(source, group), Map.of()).values().stream())
                 .map(MessageEvent::message)
                 .distinct()
                 .toList();
     }
 
     private @Nullable MessageEvent latest(Group group, TracedMessage message) {
-        return groups.getOrDefault(group, Map.of())
-                .getOrDefault(message.channel(), Map.of())
-                .get(key(message));
+        return groups.getOrDefault(group, Map.of()).get(key(message));
     }
 
     /** Removes empty maps too, because a map never shrinks and iterating takes as long as it once was large. */
     private void remove(Group group, TracedMessage message) {
-        groups.computeIfPresent(group, (sameGroup, channels) -> {
-            channels.computeIfPresent(message.channel(), (sameChannel, messages) -> {
-                messages.remove(key(message));
-                return messages.isEmpty() ? null : messages;
-            });
-            return channels.isEmpty() ? null : channels;
+        groups.computeIfPresent(group, (same, messages) -> {
+            messages.remove(key(message));
+            return messages.isEmpty() ? null : messages;
         });
     }
 

@@ -205,8 +205,9 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return longTransactions.submit(() -> deliveries.purge(queue, consumerGroups, channels) > 0);
+    public CompletableFuture<List<Long>> purge(
+            Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        return longTransactions.submit(() -> deliveries.purge(queue, consumerGroups, channels));
     }
 
     @Override

@@ -267,13 +267,19 @@ public class DeliveryRepository {
             RETURNING id
             """);
 
+    /** Bounds the memory for the result of a purge. */
+    private static final int MAX_PURGED_IDS = 100_000;
+
     /** Deletes each given channel from each given consumer group. Channels can share a bucket, so names count too. */
     private static final String PURGE_CHANNEL = MessageSql.expand("""
-            DELETE FROM delivery
-            USING unnest(:consumerGroupId::int4[]) AS consumer_group(consumer_group_id),
-                  unnest(:bucket::int4[], :channel::text[]) AS channel(bucket, name)
-            WHERE ${inPartition(delivery.queue_id)} AND delivery.consumer_group_id = consumer_group.consumer_group_id
-              AND delivery.bucket = channel.bucket AND delivery.channel = channel.name
+            WITH purged AS (
+              DELETE FROM delivery
+              USING unnest(:consumerGroupId::int4[]) AS consumer_group(consumer_group_id),
+                    unnest(:bucket::int4[], :channel::text[]) AS channel(bucket, name)
+              WHERE ${inPartition(delivery.queue_id)} AND delivery.consumer_group_id = consumer_group.consumer_group_id
+                AND delivery.bucket = channel.bucket AND delivery.channel = channel.name
+              RETURNING delivery.id)
+            SELECT id FROM (SELECT DISTINCT id FROM purged ORDER BY id DESC LIMIT :limit) AS latest ORDER BY id
             """);
 
     /** Lists the channel buckets of each consumer group that have a visible delivery. */
@@ -542,14 +548,16 @@ public class DeliveryRepository {
                 .list();
     }
 
-    /** Deletes the deliveries of the given channels from the given consumer groups; returns how many. */
-    public int purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+    /** Deletes the deliveries of the given channels from the given consumer groups; returns the latest IDs. */
+    public List<Long> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
         return QueuePartition.of(queue.id(), List.of())
                 .sql(jdbc, PURGE_CHANNEL)
                 .param("consumerGroupId", ints(consumerGroups, ConsumerGroup::id))
                 .param("bucket", ints(channels, Channel::bucket))
                 .param("channel", texts(channels, Channel::name))
-                .update();
+                .param("limit", MAX_PURGED_IDS)
+                .query((row, n) -> row.getLong("id"))
+                .list();
     }
 
     /** Returns the channel buckets that have a visible delivery, by consumer group ID. */
