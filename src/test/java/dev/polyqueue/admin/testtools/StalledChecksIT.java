@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools;
 
 import static dev.polyqueue.admin.testtools.Replies.failure;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.testing.SharedServer;
@@ -27,9 +28,7 @@ class StalledChecksIT {
         ThreadPoolExecutor databaseThreads = server.bean("accountExecutor", ThreadPoolExecutor.class);
         CompletableFuture<Void> answer = new CompletableFuture<>();
         try {
-            for (int i = 0; i < databaseThreads.getMaximumPoolSize(); i++) {
-                databaseThreads.execute(answer::join);
-            }
+            occupy(databaseThreads, answer);
 
             List<CompletableFuture<Reply>> checks = Stream.of(
                             "events?queue=orders&type=deleted&",
@@ -50,5 +49,37 @@ class StalledChecksIT {
         }
         assertThat(account.get("events?queue=orders&type=sent&wait=10s").status())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void anExactCheckThatStallsAfterReadingItsFilterEndsAfterOneWait() {
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        TestAccount account = TestAccount.on(server);
+        account.createQueue("orders");
+        ThreadPoolExecutor databaseThreads = server.bean("accountExecutor", ThreadPoolExecutor.class);
+        CompletableFuture<Void> filtersMayBeRead = new CompletableFuture<>();
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        try {
+            occupy(databaseThreads, filtersMayBeRead);
+            await().until(() -> databaseThreads.getQueue().isEmpty());
+            List<CompletableFuture<Reply>> checks = Stream.of("events?type=sent&", "requests?action=SendMessage&")
+                    .map(check -> account.begin("GET", check + "queue=orders&exactly=0&wait=1s&settle=1s", ""))
+                    .toList();
+            await().until(() -> databaseThreads.getQueue().size() == checks.size());
+            occupy(databaseThreads, answer);
+            filtersMayBeRead.complete(null);
+
+            checks.forEach(check ->
+                    assertThat(failure(check.join(), 503, "Unavailable")).contains("no result within 6 s"));
+        } finally {
+            filtersMayBeRead.complete(null);
+            answer.complete(null);
+        }
+    }
+
+    private static void occupy(ThreadPoolExecutor threads, CompletableFuture<Void> until) {
+        for (int i = 0; i < threads.getMaximumPoolSize(); i++) {
+            threads.execute(until::join);
+        }
     }
 }

@@ -62,7 +62,7 @@ public final class TestAccount {
         return on(TestServer.shared());
     }
 
-    static TestAccount on(TestServer server) {
+    public static TestAccount on(TestServer server) {
         return on(server, Long.toString(NUMBERS.incrementAndGet()));
     }
 

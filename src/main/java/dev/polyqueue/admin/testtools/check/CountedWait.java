@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Waits until the events or requests of a check are ready to be counted. All waits are in real time. */
+/** Waits until the events or requests of a check are ready to be counted. All waits are in real time, and each has its own {@linkplain Deadlines deadline}. */
 @Component
 @ConditionalOnTestTools
 final class CountedWait {
@@ -63,16 +63,14 @@ final class CountedWait {
      * @return what keeps an exact check from passing although its count is right, if anything does
      */
     CompletableFuture<Optional<Objection>> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
-        return waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
-                .thenCompose(enough -> {
-                    if (!expected.isExact() || count.getAsInt() != expected.count()) {
-                        return completedFuture(Optional.empty());
-                    }
-                    Settling settling = new Settling(accounts, expected, count);
-                    return expected.allowsPending()
-                            ? settling.settle().thenApply(outcome -> Optional.empty())
-                            : settling.findObjection();
-                });
+        return until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
+                .thenCompose(enough -> expected.isExact()
+                        ? new Settling(accounts, expected, count).run()
+                        : completedFuture(Optional.empty()));
+    }
+
+    private CompletableFuture<Boolean> until(Set<String> accounts, Duration wait, BooleanSupplier condition) {
+        return Deadlines.after(wait, waits.until(accounts, wait, condition));
     }
 
     /**
@@ -86,18 +84,21 @@ final class CountedWait {
         CompletableFuture<Outcome> quieted = quiet.awaitQuiet(accounts, settle, atMost);
         CompletableFuture<Boolean> decided =
                 waits.until(accounts, Durations.MAX_WAIT, () -> quieted.isDone() || isDecided.getAsBoolean());
-        return CompletableFuture.anyOf(quieted, decided)
+        return Deadlines.after(atMost, CompletableFuture.anyOf(quieted, decided))
                 .whenComplete((first, failure) -> quieted.cancel(false))
                 // Later steps may block, so leave the database threads.
                 .thenApplyAsync(first -> quieted.isCancelled() ? Outcome.QUIET : quieted.join(), executor);
     }
 
-    /** The waits of an exact check that has reached its count. Each ends early if the count is exceeded. */
+    /** The waits of an exact check after the wait for its count. Each ends early if the count is exceeded. */
     private final class Settling {
 
         private final Set<String> accounts;
         private final ExpectedCount expected;
         private final IntSupplier count;
+
+        /** Stays set, because the waits are then skipped, and a take-back can make the count right again. */
+        private volatile boolean failed;
 
         Settling(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
             this.accounts = accounts;
@@ -105,15 +106,26 @@ final class CountedWait {
             this.count = count;
         }
 
-        private boolean hasFailed() {
-            return count.getAsInt() > expected.count();
+        CompletableFuture<Optional<Objection>> run() {
+            failed = count.getAsInt() != expected.count();
+            CompletableFuture<Optional<Objection>> found = failed
+                    ? completedFuture(Optional.empty())
+                    : expected.allowsPending() ? settle().thenApply(outcome -> Optional.empty()) : findObjection();
+            return found.thenApply(objection -> failed ? Optional.of(Objection.unsteady()) : objection);
         }
 
-        CompletableFuture<Outcome> settle() {
+        private boolean hasFailed() {
+            if (count.getAsInt() > expected.count()) {
+                failed = true;
+            }
+            return failed;
+        }
+
+        private CompletableFuture<Outcome> settle() {
             return CountedWait.this.settle(accounts, expected.settle(), expected.patience(), this::hasFailed);
         }
 
-        CompletableFuture<Optional<Objection>> findObjection() {
+        private CompletableFuture<Optional<Objection>> findObjection() {
             if (!expected.isNone()) {
                 return findUnfinishedWork();
             }
@@ -138,7 +150,7 @@ final class CountedWait {
         }
 
         private CompletableFuture<Optional<Objection>> awaitConsumer() {
-            return waits.until(accounts, expected.patience(), () -> isPolled() || hasFailed())
+            return until(accounts, expected.patience(), () -> isPolled() || hasFailed())
                     .thenCompose(isPolled -> isPolled
                             ? findUnfinishedWork()
                             : completedFuture(
@@ -153,11 +165,11 @@ final class CountedWait {
             return switch (outcome) {
                 case QUIET -> completedFuture(Optional.empty());
                 case STALLED ->
-                    work.count(accounts)
-                            .thenApplyAsync(
-                                    left -> left == 0 ? Optional.empty() : unfinished(left, work.list(accounts)),
-                                    executor);
-                case BUSY -> awaitEnd(work.list(accounts));
+                    Deadlines.after(Duration.ZERO, completedFuture(accounts).thenComposeAsync(work::count, executor))
+                            .thenCompose(left -> left == 0
+                                    ? completedFuture(Optional.empty())
+                                    : listWork().thenApply(known -> unfinished(left, known)));
+                case BUSY -> listWork().thenCompose(this::awaitEnd);
             };
         }
 
@@ -165,15 +177,16 @@ final class CountedWait {
         private CompletableFuture<Optional<Objection>> awaitEnd(List<MessageCopy> copies) {
             Set<Object> keys = copies.stream().map(Settling::key).collect(Collectors.toSet());
             Predicate<MessageCopy> isAwaited = copy -> keys.contains(key(copy));
-            return waits.until(
-                            accounts,
-                            expected.settle(),
-                            () -> pending().stream().noneMatch(isAwaited) || hasFailed())
-                    .thenApply(hasEnded -> {
-                        List<MessageCopy> left =
-                                work.list(accounts).stream().filter(isAwaited).toList();
+            return until(accounts, expected.settle(), () -> pending().stream().noneMatch(isAwaited) || hasFailed())
+                    .thenCompose(hasEnded -> listWork())
+                    .thenApply(all -> {
+                        List<MessageCopy> left = all.stream().filter(isAwaited).toList();
                         return left.isEmpty() ? Optional.empty() : unfinished(left.size(), left);
                     });
+        }
+
+        private CompletableFuture<List<MessageCopy>> listWork() {
+            return Deadlines.after(Duration.ZERO, CompletableFuture.supplyAsync(() -> work.list(accounts), executor));
         }
 
         private Optional<Objection> unfinished(long number, List<MessageCopy> known) {

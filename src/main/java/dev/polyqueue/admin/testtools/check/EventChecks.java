@@ -7,6 +7,7 @@ import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,11 +59,13 @@ class EventChecks {
             Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
         history.checkCursor(after);
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
-        return check.findSources()
+        return Deadlines.after(expected.maxWait(), check.findSources())
                 .thenCompose(sources -> countedWait.await(accounts, expected, check::count))
                 .thenCompose(objection -> !expected.isExact() && check.hasEnough()
                         ? CompletableFuture.completedFuture(check.result())
-                        : check.findSources().thenCompose(sources -> check.conclude(sources, objection)));
+                        : Deadlines.after(
+                                Duration.ZERO,
+                                check.findSources().thenCompose(sources -> check.conclude(sources, objection))));
     }
 
     private final class Check {

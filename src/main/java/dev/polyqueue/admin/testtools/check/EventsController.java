@@ -125,14 +125,12 @@ class EventsController {
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
         ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
-        CompletableFuture<EventChecks.Found> check = finder.readFilter(
-                        expected.maxWait(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS))
+        return finder.readFilter(expected.maxWait(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS))
                 .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected)
                         .thenApply(found -> {
                             idleWarnings.checked(filter, found.events());
                             return found;
-                        }));
-        return Deadlines.after(expected.allWaits(), check)
+                        }))
                 .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
     }
 

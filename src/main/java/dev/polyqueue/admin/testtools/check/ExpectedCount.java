@@ -20,9 +20,6 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     /** The default of the {@code settle} parameter. */
     static final String SETTLE = "3s";
 
-    /** How many waits {@link CountedWait} may chain after the count is reached. None is longer than the patience. */
-    private static final int MAX_SETTLING_STEPS = 4;
-
     /** The message of the constraint on the parameter {@code atLeast}. */
     static final String AT_LEAST_ONE = "must be at least 1, or the check cannot fail. For none, use exactly=0";
 
@@ -56,11 +53,6 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     /** The longest time to wait for an application that is starting or still receiving. */
     Duration patience() {
         return maxWait.compareTo(settle) > 0 ? maxWait : settle;
-    }
-
-    /** An upper bound for the wait for the count and, in an exact check, the waits for the application to finish. */
-    Duration allWaits() {
-        return isExact ? maxWait.plus(patience().multipliedBy(MAX_SETTLING_STEPS)) : maxWait;
     }
 
     /** Whether it expects that nothing has happened. */

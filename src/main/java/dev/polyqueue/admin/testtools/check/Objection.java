@@ -41,6 +41,13 @@ record Objection(String code, String reason) {
                         + OPTION);
     }
 
+    static Objection unsteady() {
+        return new Objection(
+                "UnfinishedWork",
+                "the count was different a moment ago, so the application has not finished. It may have been too slow,"
+                        + " or a trigger may have taken back a receive.");
+    }
+
     /** @param claim such as "there is no sent event in orders" */
     void refuse(Set<String> accounts, String claim) {
         throw CheckFailedException.conflict(code, "Cannot confirm that " + claim + ", because " + reason, accounts);

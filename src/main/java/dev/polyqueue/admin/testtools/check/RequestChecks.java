@@ -11,6 +11,7 @@ import dev.polyqueue.admin.testtools.journal.RequestJournal.Selection;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,11 +70,13 @@ class RequestChecks {
         checkFault(accounts, filter);
         return countedWait
                 .await(accounts, expected, new Counter(accounts, after, filter))
-                .thenCompose(objection -> checkSource(accounts, filter, expected)
-                        .thenApplyAsync(
-                                known ->
-                                        verdict(accounts, journal.select(accounts, after), filter, expected, objection),
-                                executor));
+                .thenCompose(objection -> Deadlines.after(
+                        Duration.ZERO,
+                        checkSource(accounts, filter, expected)
+                                .thenApplyAsync(
+                                        known -> verdict(
+                                                accounts, journal.select(accounts, after), filter, expected, objection),
+                                        executor)));
     }
 
     /** Counts incrementally, to hold the journal's lock only briefly, because every API request needs it. */

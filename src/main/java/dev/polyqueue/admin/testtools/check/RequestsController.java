@@ -3,7 +3,6 @@ package dev.polyqueue.admin.testtools.check;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
-import dev.polyqueue.admin.testtools.journal.RequestJournal.Selection;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.platform.http.Problem;
@@ -97,9 +96,8 @@ class RequestsController {
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
         ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
-        CompletableFuture<Selection> check = finder.readFilter(expected.maxWait(), () -> filter(accounts, parameters))
-                .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected));
-        return Deadlines.after(expected.allWaits(), check)
+        return finder.readFilter(expected.maxWait(), () -> filter(accounts, parameters))
+                .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected))
                 .thenApply(found -> new Requests(found.requests(), String.valueOf(found.cursor())));
     }
 
