@@ -330,6 +330,13 @@ public final class Receivers implements QueueListener {
                 .toList();
     }
 
+    /** The requests that wait for messages of an account now. */
+    public List<Receive> waitingIn(String account) {
+        return ofAccount(account)
+                .flatMap(receivers -> receivers.requests().stream())
+                .toList();
+    }
+
     private void add(Receiver receiver, Queue queue, ConsumerGroup consumerGroup) {
         while (!receiversFor(queue, consumerGroup, receiver.request().channel()).add(receiver, queue, consumerGroup)) {
             Thread.onSpinWait(); // the consumer group receivers were just retired: look them up again

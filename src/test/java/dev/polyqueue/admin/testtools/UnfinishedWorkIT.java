@@ -114,6 +114,83 @@ class UnfinishedWorkIT {
         assertThat(unfinished(NO_INVOICE)).contains("is delayed in " + input.queue, "advance the clock");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aResetForgetsAnEarlierTestsPolls(Input input) {
+        receive(input);
+        tools.post("reset", "");
+        send(input);
+        tools.send(account.url("invoices"), "invoice");
+
+        assertThat(values(tools.get(ONE_INVOICE), "body")).hasSize(1);
+    }
+
+    @Test
+    void awaitIdleStillKnowsWhichConsumerGroupWasPolledBeforeAReset() {
+        receive(Input.OCI);
+        tools.post("reset", "");
+        send(Input.OCI);
+
+        assertThat(failure(tools.get("queues/jobs/idle"), 408, "Timeout")).contains("found 1 visible");
+    }
+
+    @Test
+    void aLongPollThatOutlivesAResetStillCounts() {
+        String orders = account.url("orders");
+        var poll = tools.beginReceive(orders);
+        tools.awaitWaitingReceive(TestServer.shared());
+        tools.post("reset", "");
+        send(Input.SQS);
+        tools.delete(orders, poll.join().get(0));
+        send(Input.SQS);
+
+        assertThat(unfinished(NO_INVOICE)).contains("waits in orders");
+    }
+
+    @Test
+    void anOrderThatGetsStuckAfterSeveralStepsIsUnfinished() {
+        String orders = account.url("orders");
+        send(Input.SQS);
+        var held = tools.receive(orders).get(0);
+
+        var none = tools.begin("GET", NO_INVOICE + "&settle=1s", "");
+        for (int step = 0; step < 2; step++) {
+            tools.get("events?queue=invoices&wait=700ms"); // the handler's time
+            send(Input.SQS);
+            var next = tools.receive(orders).get(0);
+            tools.delete(orders, held);
+            held = next;
+        }
+
+        assertThat(failure(none.join(), 409, "UnfinishedWork")).contains("never deleted");
+    }
+
+    @Test
+    void aDuplicateThatIsStillToComeIsUnfinished() {
+        String orders = account.url("orders");
+        receive(Input.SQS);
+        tools.inject("{'queue':'orders','duplicate':true,'delay':'5m'}");
+        send(Input.SQS);
+
+        var none = tools.begin("GET", NO_INVOICE + "&settle=1s", "");
+        tools.get("events?queue=invoices&wait=300ms"); // so that the receive comes while the check settles
+        tools.delete(orders, tools.receive(orders).get(0));
+
+        failure(none.join(), 409, "UnfinishedWork");
+        assertThat(unfinished(NO_INVOICE))
+                .contains("duplicate waits in orders", "settle must be longer")
+                .doesNotContain("advance the clock");
+    }
+
+    @Test
+    void aFailureSaysSinceWhenThereWereNoRequests() {
+        send(Input.SQS);
+        tools.post("reset", "");
+
+        assertThat(failure(tools.get(ONE_INVOICE), 408, "Timeout"))
+                .contains("no requests since the account was created or last reset");
+    }
+
     @Test
     void anExactCheckFailsWhileAPushAwaitsItsRetry() {
         Sns sns = Sns.newAccount();
@@ -174,8 +251,18 @@ class UnfinishedWorkIT {
         assertThat(warnings()).isEmpty();
     }
 
+    @Test
+    void aListenerOnTheDeadLetterQueueIsNoCheck() {
+        deadLetter(Input.SQS);
+        assertThat(tools.receive(account.url("orders-dead"))).hasSize(1);
+
+        awaitIdle("orders");
+
+        assertThat(warnings()).singleElement().asString().contains("1 message was dead-lettered from orders");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"event", "clock", "receive", "reset"})
+    @ValueSource(strings = {"event", "clock", "reset"})
     void deadLettersCanBeCheckedInOtherWays(String way) {
         deadLetter(Input.SQS);
         awaitIdle("orders");
@@ -184,7 +271,6 @@ class UnfinishedWorkIT {
         switch (way) {
             case "event" -> tools.get("events?queue=orders&type=deadLettered&atLeast=1");
             case "clock" -> tools.post("clock/advance-until-dead-lettered", "{\"queue\":\"orders\"}");
-            case "receive" -> tools.receive(account.url("orders-dead"));
             default -> tools.post("reset", "");
         }
 

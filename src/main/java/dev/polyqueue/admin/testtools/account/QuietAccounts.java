@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,29 @@ public final class QuietAccounts {
                 outcome -> outcome != Outcome.BUSY || isOver(deadline));
     }
 
+    /** Counts the {@link UnfinishedWork}, without overlooking a message that moves meanwhile. */
+    public CompletableFuture<Long> countWorkLeft(Set<String> accounts) {
+        return confirmingZero(
+                () -> CompletableFuture.completedFuture(accounts).thenComposeAsync(unfinished::count, executor),
+                () -> deliveries(accounts));
+    }
+
+    /**
+     * A count takes one query for each queue and topic, so it misses a message that moves to one that it has passed.
+     * The next count finds that message, unless it has been delivered by then.
+     */
+    static CompletableFuture<Long> confirmingZero(Supplier<CompletableFuture<Long>> count, LongSupplier deliveries) {
+        long before = deliveries.getAsLong();
+        return count.get()
+                .thenCompose(first -> first > 0
+                        ? CompletableFuture.completedFuture(first)
+                        : count.get().thenApply(second -> Math.max(second, deliveries.getAsLong() - before)));
+    }
+
+    private long deliveries(Set<String> accounts) {
+        return accounts.stream().mapToLong(receivers::deliveries).sum();
+    }
+
     /** Tracks how long consecutive checks have found no work. */
     private final class QuietPeriod {
 
@@ -107,7 +131,7 @@ public final class QuietAccounts {
 
         QuietPeriod(Set<String> accounts) {
             this.accounts = accounts;
-            this.deliveries = deliveries();
+            this.deliveries = deliveries(accounts);
         }
 
         CompletableFuture<Boolean> isLongEnough() {
@@ -115,7 +139,7 @@ public final class QuietAccounts {
             long inProgress = countInProgress(accounts);
             return unfinished.count(accounts).thenApply(work -> {
                 long before = deliveries; // a message can be received and deleted between two checks
-                deliveries = deliveries();
+                deliveries = deliveries(accounts);
                 if (deliveries != before || work < lastWork) {
                     busyAt = System.nanoTime();
                 }
@@ -127,10 +151,6 @@ public final class QuietAccounts {
                 }
                 return since != null && startedAt - since >= QUIET.toNanos();
             });
-        }
-
-        private long deliveries() {
-            return accounts.stream().mapToLong(receivers::deliveries).sum();
         }
     }
 

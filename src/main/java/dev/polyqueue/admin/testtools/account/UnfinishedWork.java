@@ -63,8 +63,13 @@ public final class UnfinishedWork {
         this.history = history;
     }
 
-    /** Whether the consumer group has ever been polled, or has an enabled trigger. */
-    public boolean hasConsumer(InQueue group) {
+    /** Whether the consumer group has a consumer, or a client has polled it before a reset. */
+    public boolean hasHadConsumer(InQueue group) {
+        return polls.hasEverBeenPolledByClient(group) || hasConsumer(group);
+    }
+
+    /** Whether the consumer group has been polled since the last reset, or has an enabled trigger. */
+    private boolean hasConsumer(InQueue group) {
         return polls.hasBeenPolled(group)
                 || triggers.active(group.account()).stream()
                         .anyMatch(active ->
@@ -94,13 +99,25 @@ public final class UnfinishedWork {
                 .toList();
     }
 
-    /** Each consumer group, and each topic with the subscriptions that get messages. */
-    private List<EventSource> sources(Set<String> accounts) {
-        Stream<EventSource> groups = accounts.stream()
+    /** Lists the consumer groups with a fault's duplicate that the history will know only once it is received. May block. */
+    public List<InQueue> withWaitingDuplicates(Set<String> accounts) {
+        return groups(accounts)
+                .filter(group ->
+                        duplicates.isAnyWaiting(group.consumerGroups().get(0).id()))
+                .toList();
+    }
+
+    private Stream<InQueue> groups(Set<String> accounts) {
+        return accounts.stream()
                 .flatMap(account -> queues.ofAccount(account).stream())
                 .flatMap(queue -> queue.allConsumerGroups().stream().map(group -> new InQueue(queue, group)));
-        return Stream.concat(
-                        groups, topics.search(accounts, "", MAX_TOPICS).stream().map(UnfinishedWork::confirmed))
+    }
+
+    /** Each consumer group, and each topic with the subscriptions that get messages. */
+    private List<EventSource> sources(Set<String> accounts) {
+        return Stream.<EventSource>concat(
+                        groups(accounts),
+                        topics.search(accounts, "", MAX_TOPICS).stream().map(UnfinishedWork::confirmed))
                 .toList();
     }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -82,8 +83,8 @@ final class CountedWait {
     CompletableFuture<Outcome> settle(
             Set<String> accounts, Duration settle, Duration atMost, BooleanSupplier isDecided) {
         CompletableFuture<Outcome> quieted = quiet.awaitQuiet(accounts, settle, atMost);
-        CompletableFuture<Boolean> decided =
-                waits.until(accounts, Durations.MAX_WAIT, () -> quieted.isDone() || isDecided.getAsBoolean());
+        CompletableFuture<Boolean> decided = waits.until(
+                accounts, atMost.plus(Durations.MAX_WAIT), () -> quieted.isDone() || isDecided.getAsBoolean());
         return Deadlines.after(atMost, CompletableFuture.anyOf(quieted, decided))
                 .whenComplete((first, failure) -> quieted.cancel(false))
                 // Later steps may block, so leave the database threads.
@@ -122,7 +123,12 @@ final class CountedWait {
         }
 
         private CompletableFuture<Outcome> settle() {
-            return CountedWait.this.settle(accounts, expected.settle(), expected.patience(), this::hasFailed);
+            return settle(expected.maxWait());
+        }
+
+        /** Ends as {@code BUSY} only if a message is still received or finished after the given time. */
+        private CompletableFuture<Outcome> settle(Duration time) {
+            return CountedWait.this.settle(accounts, expected.settle(), time.plus(expected.settle()), this::hasFailed);
         }
 
         private CompletableFuture<Optional<Objection>> findObjection() {
@@ -164,33 +170,50 @@ final class CountedWait {
         private CompletableFuture<Optional<Objection>> objectionAfter(Outcome outcome) {
             return switch (outcome) {
                 case QUIET -> completedFuture(Optional.empty());
-                case STALLED ->
-                    Deadlines.after(Duration.ZERO, completedFuture(accounts).thenComposeAsync(work::count, executor))
-                            .thenCompose(left -> left == 0
-                                    ? completedFuture(Optional.empty())
-                                    : listWork().thenApply(known -> unfinished(left, known)));
+                case STALLED -> objectToWorkLeft();
                 case BUSY -> listWork().thenCompose(this::awaitEnd);
             };
         }
 
-        /** An account with steady traffic is never quiet, so only the messages that are unfinished now must end. */
+        private CompletableFuture<Optional<Objection>> objectToWorkLeft() {
+            return Deadlines.after(Duration.ZERO, quiet.countWorkLeft(accounts))
+                    .thenCompose(left -> left == 0
+                            ? completedFuture(Optional.empty())
+                            : listWork().thenCompose(known -> unfinished(left, known)));
+        }
+
+        /**
+         * An account with steady traffic is never quiet, so only the messages that are unfinished now must end. The
+         * traffic must then go on or leave nothing behind, since their successors may get stuck.
+         */
         private CompletableFuture<Optional<Objection>> awaitEnd(List<MessageCopy> copies) {
             Set<Object> keys = copies.stream().map(Settling::key).collect(Collectors.toSet());
             Predicate<MessageCopy> isAwaited = copy -> keys.contains(key(copy));
             return until(accounts, expected.settle(), () -> pending().stream().noneMatch(isAwaited) || hasFailed())
                     .thenCompose(hasEnded -> listWork())
-                    .thenApply(all -> {
+                    .thenCompose(all -> {
                         List<MessageCopy> left = all.stream().filter(isAwaited).toList();
-                        return left.isEmpty() ? Optional.empty() : unfinished(left.size(), left);
+                        return left.isEmpty() ? settleAgain() : unfinished(left.size(), left);
                     });
         }
 
-        private CompletableFuture<List<MessageCopy>> listWork() {
-            return Deadlines.after(Duration.ZERO, CompletableFuture.supplyAsync(() -> work.list(accounts), executor));
+        private CompletableFuture<Optional<Objection>> settleAgain() {
+            return settle(expected.settle())
+                    .thenCompose(outcome ->
+                            outcome == Outcome.STALLED ? objectToWorkLeft() : completedFuture(Optional.empty()));
         }
 
-        private Optional<Objection> unfinished(long number, List<MessageCopy> known) {
-            return Optional.of(Objection.unfinished(number, expected.settle(), known, texts));
+        private CompletableFuture<List<MessageCopy>> listWork() {
+            return query(() -> work.list(accounts));
+        }
+
+        private CompletableFuture<Optional<Objection>> unfinished(long number, List<MessageCopy> known) {
+            return query(() -> Optional.of(Objection.unfinished(
+                    number, expected.settle(), known, work.withWaitingDuplicates(accounts), texts)));
+        }
+
+        private <T> CompletableFuture<T> query(Supplier<T> blocking) {
+            return Deadlines.after(Duration.ZERO, CompletableFuture.supplyAsync(blocking, executor));
         }
 
         private List<MessageCopy> pending() {

@@ -50,7 +50,7 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
         return isExact ? found == count : found >= count;
     }
 
-    /** The longest time to wait for an application that is starting or still receiving. */
+    /** The longest time to wait for an application that is starting. */
     Duration patience() {
         return maxWait.compareTo(settle) > 0 ? maxWait : settle;
     }

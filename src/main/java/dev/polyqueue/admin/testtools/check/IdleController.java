@@ -186,11 +186,11 @@ class IdleController {
     private CompletableFuture<Count> count(List<EventSource> sources) {
         List<InQueue> groups = sources.stream().map(InQueue.class::cast).toList();
         Set<Long> polledQueues = groups.stream()
-                .filter(work::hasConsumer)
+                .filter(work::hasHadConsumer)
                 .map(group -> group.queue().id())
                 .collect(Collectors.toSet());
         List<InQueue> ignored = groups.stream()
-                .filter(group -> polledQueues.contains(group.queue().id()) && !work.hasConsumer(group))
+                .filter(group -> polledQueues.contains(group.queue().id()) && !work.hasHadConsumer(group))
                 .toList();
         List<EventSource> counted =
                 sources.stream().filter(source -> !ignored.contains(source)).toList();

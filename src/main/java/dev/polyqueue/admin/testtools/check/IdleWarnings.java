@@ -140,18 +140,13 @@ final class IdleWarnings implements AccountState, ServerState {
     private Stream<String> deadLettered(Test test, List<MessageEvent> events) {
         Set<Object> origins = identities(test.awaited.values().stream().flatMap(List::stream));
         origins.removeAll(test.checkedOrigins);
-        // A test may also read the dead-letter queue with an SDK.
-        Set<Object> checked = identities(events.stream()
-                .filter(event -> event.type() == EventType.RECEIVED)
-                .map(MessageEvent::source)
-                .distinct());
-        checked.addAll(test.checkedQueues);
         Map<Object, List<MessageEvent>> unchecked = new LinkedHashMap<>();
         for (int i = 0; i + 1 < events.size(); i++) {
             MessageEvent event = events.get(i);
             if (event.type() == EventType.DEAD_LETTERED
                     && origins.contains(event.source().identity())
-                    && !checked.contains(events.get(i + 1).source().identity())) { // the next event is its arrival
+                    && !test.checkedQueues.contains(
+                            events.get(i + 1).source().identity())) { // the next event is its arrival
                 unchecked
                         .computeIfAbsent(event.source().identity(), origin -> new ArrayList<>())
                         .add(event);

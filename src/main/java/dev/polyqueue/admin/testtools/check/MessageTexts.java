@@ -5,6 +5,7 @@ import dev.polyqueue.admin.MessageBodies.Content;
 import dev.polyqueue.admin.MessageBodies.Wrapper;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
@@ -65,6 +66,15 @@ final class MessageTexts {
                         + (same.size() == 1 ? "." : " (likewise " + FailureTexts.count(same.size() - 1, "other") + ").")
                         + failure(same.get(0)))
                 .collect(Collectors.joining("", "", envelopeHint(alike.values())));
+    }
+
+    /** Says, on a new line for each consumer group, that a fault's duplicate is waiting in it. */
+    String waitingDuplicates(List<? extends EventSource> groups) {
+        return groups.stream()
+                .limit(MAX_LINES)
+                .map(group -> "\n- A fault's duplicate waits in " + names.label(group)
+                        + ". Its delay is in real time, so settle must be longer than that delay.")
+                .collect(Collectors.joining());
     }
 
     /** Those of the first skipped or dropped messages that only just miss a filter. */

@@ -25,19 +25,28 @@ record Objection(String code, String reason) {
                         + "\nIf that is intended, as in a test of a producer, " + OPTION);
     }
 
-    /** @param known those of the unfinished messages that the history knows */
-    static Objection unfinished(long count, Duration settle, List<MessageCopy> known, MessageTexts texts) {
+    /**
+     * @param known those of the unfinished messages that the history knows
+     * @param duplicated the consumer groups in which a fault's duplicate is waiting
+     */
+    static Objection unfinished(
+            long count, Duration settle, List<MessageCopy> known, List<InQueue> duplicated, MessageTexts texts) {
+        String states = texts.states(known) + texts.waitingDuplicates(duplicated);
+        boolean isOnlyDuplicates = known.isEmpty() && !duplicated.isEmpty();
         boolean isAnyUnread = known.stream().anyMatch(copy -> copy.source() instanceof InQueue && copy.receives() == 0);
         return new Objection(
                 "UnfinishedWork",
                 FailureTexts.count(count, "message") + (count == 1 ? " is" : " are") + " still unfinished after "
-                        + FailureTexts.duration(settle) + (known.isEmpty() ? "." : ":" + texts.states(known))
+                        + FailureTexts.duration(settle) + (states.isEmpty() ? "." : ":" + states)
                         + (isAnyUnread
-                                ? "\nAn unread message counts if its queue has a trigger or has been polled, even by an"
-                                        + " earlier test in the same account."
+                                ? "\nAn unread message counts if its queue has a trigger or has been polled, even by the"
+                                        + " test itself."
                                 : "")
-                        + "\nIf the application needs more time, raise settle. To get past a delay or to a retry,"
-                        + " advance the clock before the check. If the test is meant to leave work unfinished, "
+                        + "\nIf the application needs more time, raise settle."
+                        + (isOnlyDuplicates
+                                ? ""
+                                : " To get past a delay or to a retry, advance the clock before the check.")
+                        + " If the test is meant to leave work unfinished, "
                         + OPTION);
     }
 

@@ -107,6 +107,11 @@ public final class Duplicates implements AccountState {
                 .count();
     }
 
+    /** Whether a duplicate in the consumer group has not been received yet, be it ready or delayed. */
+    public boolean isAnyWaiting(int consumerGroupId) {
+        return waiting.stream().anyMatch(each -> each.isIn(consumerGroupId, null) && !each.fault.isOver());
+    }
+
     /** Waiting duplicates need no reset, because they end with their faults. */
     @Override
     public synchronized void reset(Set<String> accounts) {

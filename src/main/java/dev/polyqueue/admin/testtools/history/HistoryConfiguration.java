@@ -1,8 +1,10 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -22,7 +24,7 @@ class HistoryConfiguration {
     }
 
     @Bean
-    PollHistory pollHistory() {
-        return new PollHistory();
+    PollHistory pollHistory(ObjectProvider<Receivers> receivers) {
+        return new PollHistory(receivers::getObject);
     }
 }

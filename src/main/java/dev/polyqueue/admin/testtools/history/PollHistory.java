@@ -5,15 +5,16 @@ import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.Collections;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Remembers which consumer groups a client or a trigger has polled on this server. An SQS or MNS queue is one consumer
- * group. A reset does not clear a client's polls, because a consumer that outlives a test may be between two of them.
- * It does clear a trigger's, because the server knows whether that still exists.
+ * group. A reset forgets the polls, so that one test's reads do not fail the next, except for the long polls that are still waiting: their consumers outlive the test.
  */
 public final class PollHistory implements MessageObserver, AccountState {
 
@@ -28,10 +29,14 @@ public final class PollHistory implements MessageObserver, AccountState {
         }
     }
 
-    private final Set<Group> byClients = boundedSet();
-    private final Set<Group> byTriggers = boundedSet();
+    private final Set<Group> sinceReset = boundedSet();
+    private final Set<Group> everByClients = boundedSet();
+    private final Supplier<Receivers> receivers;
 
-    PollHistory() {}
+    /** @param receivers not called before the first reset */
+    PollHistory(Supplier<Receivers> receivers) {
+        this.receivers = receivers;
+    }
 
     private static Set<Group> boundedSet() {
         return Collections.newSetFromMap(Caffeine.newBuilder()
@@ -42,19 +47,33 @@ public final class PollHistory implements MessageObserver, AccountState {
 
     @Override
     public void polled(Receive request) {
-        (request.caller().isInternal() ? byTriggers : byClients)
-                .add(new Group(request.queue(), request.consumerGroup()));
+        Group group = new Group(request.queue(), request.consumerGroup());
+        sinceReset.add(group);
+        if (!request.caller().isInternal()) {
+            everByClients.add(group);
+        }
     }
 
-    /** Whether any of the source's consumer groups has been polled. */
+    /** Whether any of the source's consumer groups has been polled since the last reset, or during it. */
     public boolean hasBeenPolled(InQueue source) {
-        return source.consumerGroups().stream()
-                .map(group -> new Group(source.queue(), group))
-                .anyMatch(group -> byClients.contains(group) || byTriggers.contains(group));
+        return containsAny(sinceReset, source);
+    }
+
+    /** Whether a client has polled any of the source's consumer groups, even before a reset. */
+    public boolean hasEverBeenPolledByClient(InQueue source) {
+        return containsAny(everByClients, source);
+    }
+
+    private static boolean containsAny(Set<Group> groups, InQueue source) {
+        return source.consumerGroups().stream().anyMatch(group -> groups.contains(new Group(source.queue(), group)));
     }
 
     @Override
     public void reset(Set<String> accounts) {
-        byTriggers.removeIf(group -> accounts.contains(group.account));
+        sinceReset.removeIf(group -> accounts.contains(group.account));
+        accounts.stream()
+                .flatMap(account -> receivers.get().waitingIn(account).stream())
+                .filter(request -> !request.caller().isInternal()) // the server knows whether a trigger still exists
+                .forEach(this::polled);
     }
 }

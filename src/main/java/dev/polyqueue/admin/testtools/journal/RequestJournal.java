@@ -293,7 +293,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
         List<String> polled =
                 polledQueues(accounts).stream().distinct().sorted().toList();
         if (requests.isEmpty() && polled.isEmpty()) {
-            return mark(accounts) > 0 ? "There were no requests since the last reset." : "There were no requests.";
+            return "There were no requests since the account was created or last reset.";
         }
         Map<Boolean, List<RequestView>> byUnusual = requests.stream()
                 .collect(Collectors.partitioningBy(
