@@ -51,7 +51,7 @@ class LambdaMistakesTest {
             {queue: q, FilterCriteria: ^{Filters: [{Pattern: {body: a}}]}} | Invalid filter pattern definition
             {queue: q, FilterCriteria: ^{Filters: [{Pattern: "{"}]}}    | Invalid filter pattern definition
             {queue: q, ScalingConfig: ^{MaximumConcurrency: 1}}         | MaximumConcurrency must be from 2 to 1000
-            {queue: q, Tags: ^{"": x}}                                  | 1 to 128 characters
+            {queue: q, Tags: ^{"": x}}                                  | between 1 and 128 characters
             """)
     void aMistakeInATriggerIsReportedAtItsValue(String triggers, String text) {
         QueueFileFixture.assertMistake(
