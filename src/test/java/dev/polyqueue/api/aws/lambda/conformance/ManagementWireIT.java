@@ -72,7 +72,7 @@ class ManagementWireIT {
     @ParameterizedTest
     @Contract({})
     @CsvSource(delimiter = '|', textBlock = """
-            "Tags":{"a\\u0000":"\\u0000","b":"\\udc00"}                             | 202
+            "Tags":{"a\\u0000":"\\u0000","b":"\\udc00"}                             | 400
             "KMSKeyArn":"\\u0000\\ud800"                                          | 202
             "FilterCriteria":{"Filters":[{"Pattern":"{\\"a\\":[\\"\\ud800\\"]}"}]} | 202
             "FilterCriteria":{"Filters":[{"Pattern":"{\\"a\\":[\\"\\u0000\\"]}"}]} | 400
