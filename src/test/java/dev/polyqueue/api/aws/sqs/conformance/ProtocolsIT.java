@@ -115,6 +115,11 @@ class ProtocolsIT {
         assertDigests(body, attributes, received.xml("MD5OfBody"), received.xml("MD5OfMessageAttributes"));
     }
 
+    /** SQS trims those, which {@code SendIT} tests. */
+    private static String withoutSpareZeros(BigDecimal number) {
+        return number.stripTrailingZeros().toPlainString();
+    }
+
     @Provide
     Arbitrary<String> texts() {
         Arbitrary<Integer> special = Arbitraries.of(
@@ -160,7 +165,7 @@ class ProtocolsIT {
                 Combinators.combine(labels, texts()).as((label, text) -> new Value("String" + label, text));
         Arbitrary<Value> numbers = Combinators.combine(
                         labels, Arbitraries.bigDecimals().between(new BigDecimal("-1e20"), new BigDecimal("1e20")))
-                .as((label, number) -> new Value("Number" + label, number.toPlainString()));
+                .as((label, number) -> new Value("Number" + label, withoutSpareZeros(number)));
         Arbitrary<Value> binaries = Combinators.combine(
                         labels,
                         Arbitraries.bytes().array(byte[].class).ofMinSize(1).ofMaxSize(40))
