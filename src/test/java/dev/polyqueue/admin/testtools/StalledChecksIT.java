@@ -70,7 +70,7 @@ class StalledChecksIT {
             filtersMayBeRead.complete(null);
 
             checks.forEach(check ->
-                    assertThat(failure(check.join(), 503, "Unavailable")).contains("no result within 6 s"));
+                    assertThat(failure(check.join(), 503, "Unavailable")).contains("no result within 7 s"));
         } finally {
             filtersMayBeRead.complete(null);
             answer.complete(null);
