@@ -91,6 +91,21 @@ class TriggerChecksIT extends TriggerFixture {
                 .contains("dead-lettered from quick. Its latest failed invocation: " + FAILURE_REASON);
     }
 
+    @Test
+    void theWarningOfUncheckedDeadLettersQuotesTheFailure() {
+        endpoint.answering(FAILURE);
+        attach("quick");
+        send("quick", "a");
+
+        await().until(() -> {
+            must("clock/advance", "{'by':'5s'}");
+            return tools.get("queues/quick/idle").status() == 200;
+        });
+
+        assertThat(tools.get("warnings").at("/warnings/0").stringValue())
+                .contains("dead-lettered from quick", "Its latest failed invocation: " + FAILURE_REASON);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"orders", "orders.fifo"})
     void aFilteredMessageIsDropped(String queue) {
@@ -104,7 +119,8 @@ class TriggerChecksIT extends TriggerFixture {
         assertThat(events("type=dropped&body=other", "reason"))
                 .singleElement()
                 .asString()
-                .startsWith("no filter of the function");
+                .startsWith("no filter of the function")
+                .endsWith("(`{\"body\":[\"a\"]}`, `{\"body\":[\"b\"]}`)");
         String dropped = "\"other\" was dropped from " + queue + ", because no filter of the function";
         assertThat(failure(tools.get("events?type=deleted&body=other&atLeast=1"), 408, "Timeout"))
                 .containsOnlyOnce(dropped);

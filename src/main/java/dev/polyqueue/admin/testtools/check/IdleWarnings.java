@@ -9,6 +9,7 @@ import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.engine.testtools.ServerState;
@@ -152,17 +153,21 @@ final class IdleWarnings implements AccountState, ServerState {
                         .add(event);
             }
         }
-        return unchecked.values().stream().map(this::describe);
+        return unchecked.values().stream().map(deadLetters -> describe(deadLetters, events));
     }
 
-    private String describe(List<MessageEvent> deadLetters) {
+    private String describe(List<MessageEvent> deadLetters, List<MessageEvent> events) {
         MessageEvent first = deadLetters.get(0);
         InQueue origin = (InQueue) first.source();
+        String failure = MessageCopy.in(List.of(origin), events).stream()
+                .filter(copy -> copy.last().number() == first.number())
+                .map(MessageTexts::failure)
+                .collect(Collectors.joining());
         return "awaitIdle passed, but " + FailureTexts.count(deadLetters.size(), "message")
                 + (deadLetters.size() == 1 ? " was" : " were") + " dead-lettered from " + names.label(origin)
                 + " instead of being processed" + (deadLetters.size() == 1 ? ": " : ". The first: ")
                 + texts.message(first) + ". If that is intended, expect the sent event in "
-                + names.deadLetterQueue(origin) + ".";
+                + names.deadLetterQueue(origin) + "." + failure;
     }
 
     private static Set<Object> identities(Stream<EventSource> sources) {

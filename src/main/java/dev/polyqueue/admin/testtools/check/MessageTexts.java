@@ -101,7 +101,8 @@ final class MessageTexts {
     }
 
     /** Quotes the latest failure of a function for the message, as a sentence; empty if there was none. */
-    private static String failure(MessageCopy copy) {
+    /** A sentence with a leading space, or nothing if no function has failed on the message. */
+    static String failure(MessageCopy copy) {
         MessageEvent failure = copy.failure();
         return failure == null ? "" : " Its latest failed invocation: " + failure.detail();
     }

@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the engine's events to the {@link History}. */
@@ -44,6 +45,9 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     /** The system attribute that holds the message group in topics and SQS standard queues. */
     private static final String MESSAGE_GROUP = "MessageGroupId";
+
+    /** In characters. A mapping's patterns can have 40,000. */
+    private static final int MAX_QUOTED_FILTERS = 300;
 
     private final History history;
     private final Clocks clocks;
@@ -136,7 +140,9 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     @Override
     public void filtered(EventSourceMapping mapping, Queue queue, List<Receipt> receipts) {
-        String reason = "no filter of the function " + mapping.function().name() + " matches it";
+        String filters =
+                StringUtils.abbreviate(String.join("`, `", mapping.definition().filters()), MAX_QUOTED_FILTERS);
+        String reason = "no filter of the function " + mapping.function().name() + " matches it (`" + filters + "`)";
         receipts.forEach(receipt -> dropReasons.put(receipt, reason));
     }
 
