@@ -69,8 +69,9 @@ class StalledChecksIT {
             occupy(databaseThreads, answer);
             filtersMayBeRead.complete(null);
 
-            checks.forEach(check ->
-                    assertThat(failure(check.join(), 503, "Unavailable")).contains("no result within 7 s"));
+            // The events check stalls while it waits for its count, and the requests check while it settles
+            assertThat(failure(checks.get(0).join(), 503, "Unavailable")).contains("no result within 6 s");
+            assertThat(failure(checks.get(1).join(), 503, "Unavailable")).contains("no result within 7 s");
         } finally {
             filtersMayBeRead.complete(null);
             answer.complete(null);
