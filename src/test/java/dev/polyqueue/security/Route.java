@@ -3,6 +3,7 @@ package dev.polyqueue.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.dispatch.ApiHandlerMapping;
+import dev.polyqueue.api.mns.web.JsonApi;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -98,10 +99,7 @@ record Route(@Nullable Api api, RawRequest request) {
                 List.of("POST", "PUT").contains(request.method())
                         ? request.withBody("application/json", "{}")
                         : request;
-            case MNS ->
-                request.target().startsWith("/actions/")
-                        ? mnsManagement(request)
-                        : mns(request.with("x-mns-version", "2015-06-06"), handler);
+            case MNS -> request.target().startsWith("/actions/") ? mnsManagement(request) : mns(request, handler);
         };
     }
 
@@ -140,11 +138,19 @@ record Route(@Nullable Api api, RawRequest request) {
                 .with("x-acs-action", request.target().substring("/actions/".length()));
     }
 
-    /** Some operations are told apart by the root element of their body. */
-    private static RawRequest mns(RawRequest request, HandlerMethod handler) {
+    /** The version header chooses XML or JSON. Some operations are told apart by their body's root. */
+    private static RawRequest mns(RawRequest route, HandlerMethod handler) {
+        boolean isJson = route.target().startsWith(JsonApi.PATH + "/");
+        RawRequest request = isJson
+                ? route.to(route.target().substring(JsonApi.PATH.length())).with("x-mns-version", "2026-04-09")
+                : route.with("x-mns-version", "2015-06-06");
         return MergedAnnotations.from(handler.getMethod()).stream()
-                .filter(annotation -> annotation.getType().getSimpleName().equals("RootElement"))
-                .map(root -> request.withBody("text/xml", "<" + root.getString("value") + "/>"))
+                .filter(annotation ->
+                        annotation.getType().getSimpleName().equals(isJson ? "BodyMember" : "RootElement"))
+                .map(root -> root.getString("value"))
+                .map(root -> isJson
+                        ? request.withBody("application/json", "{\"" + root + "\":[]}")
+                        : request.withBody("text/xml", "<" + root + "/>"))
                 .findFirst()
                 .orElse(request);
     }
