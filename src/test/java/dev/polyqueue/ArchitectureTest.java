@@ -29,12 +29,12 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.polyqueue.engine.citus.Shards;
-import dev.polyqueue.engine.sql.BoundStatement;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.engine.transaction.Transactions;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.Date;
@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.springframework.data.repository.Repository;
 import org.springframework.jdbc.core.JdbcOperations;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -104,7 +105,6 @@ class ArchitectureTest {
     /** The packages that implement transactions and statements for the others. */
     private static final String[] DATABASE_SUPPORT = {
         "dev.polyqueue.engine.transaction..",
-        "dev.polyqueue.engine.sql..",
         "dev.polyqueue.engine.citus..",
         "dev.polyqueue.platform.database..",
         "dev.polyqueue.platform.cluster..",
@@ -130,9 +130,25 @@ class ArchitectureTest {
             .and()
             .resideOutsideOfPackages(DATABASE_SUPPORT)
             .should()
-            .dependOnClassesThat(assignableTo(JdbcClient.class).or(assignableTo(JdbcOperations.class)))
+            .dependOnClassesThat(assignableTo(JdbcClient.class))
             .orShould()
-            .accessTargetWhere(method(BoundStatement.class, "<init>").or(method(EntityManager.class, "create.*Query")));
+            .accessTargetWhere(method(EntityManager.class, "create.*Query"));
+
+    @ArchTest
+    static final ArchRule JDBC_CLIENT_RUNS_ALL_SQL = noClasses()
+            .that(not(belongTo(nameMatching(".*\\.platform\\.("
+                    + "database\\.SupervisedConnection" // lies beneath JdbcClient
+                    + "|database\\.ConnectionPooler" // examines how the driver prepares statements
+                    + "|cluster\\.NotifiedWakeups" // LISTEN needs the driver's own connection
+                    + "|postgres\\.Cluster" // sets a password, and Spring would log and quote the statement
+                    + ")"))))
+            .should()
+            .dependOnClassesThat(assignableTo(Statement.class)
+                    .or(assignableTo(JdbcOperations.class))
+                    .or(assignableTo(NamedParameterJdbcOperations.class)))
+            .orShould()
+            .accessTargetWhere(method(Connection.class, "createStatement|prepare.*")
+                    .or(method(EntityManager.class, "createNativeQuery")));
 
     private static DescribedPredicate<JavaAccess<?>> method(Class<?> owner, String namePattern) {
         return DescribedPredicate.describe(

@@ -6,9 +6,8 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.sql.BoundStatement;
+import dev.polyqueue.engine.citus.QueuePartition;
 import java.util.Collection;
-import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -79,20 +78,17 @@ public class ActiveConsumerGroupRepository {
                 .update();
     }
 
-    /**
-     * Statements that throw {@link QueueChangedException} if one of the queues is outdated; the transaction must then
-     * roll back.
-     */
-    public List<BoundStatement> versionChecks(Collection<Queue> queues) {
-        return distribution.split(queues, Queue::id).stream()
-                .map(part -> part.bind(COUNT_CURRENT)
-                        .param("queueIds", longs(part.rows(), Queue::id))
-                        .param("queueVersion", longs(part.rows(), Queue::version))
-                        .onRow(row -> {
-                            if (row.getInt("current_queues") < part.rows().size()) {
-                                throw new QueueChangedException();
-                            }
-                        }))
-                .toList();
+    /** @throws QueueChangedException if one of the queues is outdated; the transaction must then roll back */
+    public void requireCurrent(Collection<Queue> queues) {
+        for (QueuePartition<Queue> part : distribution.split(queues, Queue::id)) {
+            int current = part.sql(jdbc, COUNT_CURRENT)
+                    .param("queueIds", longs(part.rows(), Queue::id))
+                    .param("queueVersion", longs(part.rows(), Queue::version))
+                    .query((row, n) -> row.getInt("current_queues"))
+                    .single();
+            if (current < part.rows().size()) {
+                throw new QueueChangedException();
+            }
+        }
     }
 }

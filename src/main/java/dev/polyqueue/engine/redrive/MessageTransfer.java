@@ -2,7 +2,6 @@ package dev.polyqueue.engine.redrive;
 
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
-import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
@@ -134,25 +133,13 @@ public class MessageTransfer {
         List<Moved> moved = new ArrayList<>();
         for (Removed removed : repository.remove(source, messages)) {
             DeliveryRow row = removed.row();
-            long hash = removed.messageGroupHash();
             Moved message = new Moved(
                     row.id(), ids.next(), destinations.find(row.source()).orElseThrow());
             moved.add(message);
-            rows.add(new NewDelivery(
-                    message.destination().id(),
-                    message.destination().primary().id(),
-                    hash == NewDelivery.NO_MESSAGE_GROUP ? Buckets.DEFAULT : Buckets.GROUPED,
-                    now,
-                    message.newId(),
-                    now,
-                    row.channel(),
-                    hash,
-                    row.attributes(),
-                    row.body()));
+            rows.add(
+                    NewDelivery.redriven(row, removed.messageGroupHash(), message.destination(), message.newId(), now));
         }
-        if (!rows.isEmpty()) {
-            standard.insert(rows);
-        }
+        standard.insert(rows);
         return moved;
     }
 

@@ -1,4 +1,4 @@
-/** Support for repositories: array parameters, pipelined statements and a JSON column converter. */
+/** Support for repositories: array parameters, SQL fragments and a JSON column converter. */
 @NullMarked
 package dev.polyqueue.engine.sql;
 

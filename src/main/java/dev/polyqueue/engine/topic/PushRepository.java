@@ -46,13 +46,15 @@ class PushRepository {
 
     private static final String INSERT_PUBLICATIONS = """
             INSERT INTO publication (topic_id, id, published_at, expires_at, tag, origin, attributes, body, confirmation)
-            VALUES (:queueId, unnest(:id::int8[]), unnest(:publishedAt::int8[]), unnest(:expiresAt::int8[]), unnest(:tag::text[]),
-                    unnest(:origin::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]), unnest(:confirmation::bool[]))
+            VALUES (:rowQueueId, unnest(:id::int8[]), unnest(:publishedAt::int8[]), unnest(:expiresAt::int8[]),
+                    unnest(:tag::text[]), unnest(:origin::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]),
+                    unnest(:confirmation::bool[]))
             """;
 
     private static final String INSERT_PUSHES = """
             INSERT INTO push (topic_id, publication_id, subscription_id, due_at, failures)
-            VALUES (:queueId, unnest(:publicationId::int8[]), unnest(:subscriptionId::int8[]), unnest(:dueAt::int8[]), unnest(:failures::int4[]))
+            VALUES (:rowQueueId, unnest(:publicationId::int8[]), unnest(:subscriptionId::int8[]),
+                    unnest(:dueAt::int8[]), unnest(:failures::int4[]))
             """;
 
     private static final String TOPICS = "SELECT id FROM topic";
@@ -228,8 +230,7 @@ class PushRepository {
                 .toList();
         List<Publication> all =
                 adds.stream().flatMap(add -> add.publications().stream()).toList();
-        part.sql(jdbc, part.insert(INSERT_PUBLICATIONS))
-                .param("queueIds", longs(topicIds, Long::longValue))
+        part.insert(jdbc, INSERT_PUBLICATIONS, longs(topicIds, Long::longValue))
                 .param("id", longs(all, Publication::id))
                 .param("publishedAt", longs(all, Publication::publishedAt))
                 .param("expiresAt", longs(all, Publication::expiresAt))
@@ -244,8 +245,7 @@ class PushRepository {
         List<NewPush> pushes =
                 adds.stream().flatMap(add -> add.pushes().stream()).toList();
         List<Lease> leases = pushes.stream().map(NewPush::lease).toList();
-        withLeases(part.sql(jdbc, part.insert(INSERT_PUSHES)), leases)
-                .param("queueIds", longs(leases, Lease::topicId))
+        withLeases(part.insert(jdbc, INSERT_PUSHES, longs(leases, Lease::topicId)), leases)
                 .param("failures", ints(pushes, NewPush::failures))
                 .update();
     }

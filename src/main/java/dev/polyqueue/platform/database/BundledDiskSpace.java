@@ -4,13 +4,14 @@ import dev.polyqueue.engine.transaction.DiskSpace;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.postgres.Disk;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Refuses new messages before they fill the disk of the bundled PostgreSQL, and frees space when it is nearly full. */
@@ -88,15 +89,14 @@ final class BundledDiskSpace implements DiskSpace {
             return;
         }
         // Bypasses the pool, because VACUUM cannot run in a transaction
-        try (Connection connection = database.connect("polyqueue vacuum", VACUUM_TIMEOUT);
-                Statement statement = connection.createStatement()) {
-            statement.execute(VACUUM);
-            statement.execute("CHECKPOINT");
-            try (ResultSet row = statement.executeQuery(REUSABLE_BYTES)) {
-                row.next();
-                recordReclaimed(row.getLong("reusable"));
-            }
-        } catch (SQLException e) {
+        try (Connection connection = database.connect("polyqueue vacuum", VACUUM_TIMEOUT)) {
+            JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
+            jdbc.sql(VACUUM).update();
+            jdbc.sql("CHECKPOINT").update();
+            recordReclaimed(jdbc.sql(REUSABLE_BYTES)
+                    .query((row, n) -> row.getLong("reusable"))
+                    .single());
+        } catch (SQLException | DataAccessException e) {
             log.debug("Cannot reclaim disk space", e); // the connection pool reports outages
         }
     }

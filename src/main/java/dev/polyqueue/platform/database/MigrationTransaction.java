@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -21,16 +21,19 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class MigrationTransaction {
 
     // Sets the migration's timeouts. The separate application name keeps other servers from terminating it as a frozen
-    // transaction. transaction_timeout exists only since PostgreSQL 17.
+    // transaction.
     private static final String BEGIN = """
             SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
             %2$s
             SET LOCAL statement_timeout = %1$d;
             SET LOCAL lock_timeout = 0;
             SET LOCAL application_name = 'polyqueue migration';
-            SET LOCAL idle_in_transaction_session_timeout = %1$d;
-            SELECT set_config(name, '0', true) FROM pg_settings WHERE name = 'transaction_timeout'
+            SET LOCAL idle_in_transaction_session_timeout = %1$d
             """;
+
+    /** The setting exists only since PostgreSQL 17. */
+    private static final String NO_TRANSACTION_TIMEOUT =
+            "SELECT set_config(name, '0', true) FROM pg_settings WHERE name = 'transaction_timeout'";
 
     private static final String ON_ALL_NODES = "SET LOCAL citus.propagate_set_commands = local;";
     private static final String END = "RESET search_path; RESET ROLE";
@@ -47,11 +50,13 @@ final class MigrationTransaction {
             throws SQLException {
         connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
         DataSource dataSource = new SingleConnectionDataSource(connection, true);
-        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        JdbcClient jdbc = JdbcClient.create(dataSource);
         new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(status -> {
-            jdbc.execute(String.format(Locale.ROOT, BEGIN, timeout.toMillis(), citus ? ON_ALL_NODES : ""));
+            jdbc.sql(String.format(Locale.ROOT, BEGIN, timeout.toMillis(), citus ? ON_ALL_NODES : ""))
+                    .update();
+            jdbc.sql(NO_TRANSACTION_TIMEOUT).query(row -> {});
             migration.accept(new SingleConnectionDataSource(withoutCommits(connection), true));
-            jdbc.execute(END);
+            jdbc.sql(END).update();
         });
     }
 

@@ -25,7 +25,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 
@@ -98,10 +98,11 @@ class SchemaMigration implements FlywayMigrationStrategy {
                 .dataSource(transaction)
                 .placeholders(Map.of("citus", Boolean.toString(citus)))
                 .load();
-        JdbcTemplate jdbc = new JdbcTemplate(transaction);
-        if (citus && Boolean.TRUE.equals(jdbc.queryForObject(IS_RESTORED_DUMP, Boolean.class))) {
-            jdbc.execute(LOCK);
-            jdbc.update("DELETE FROM " + configuration.getTable() + " WHERE script = 'R__distribute.sql'");
+        JdbcClient jdbc = JdbcClient.create(transaction);
+        if (citus && jdbc.sql(IS_RESTORED_DUMP).query(Boolean.class).single()) {
+            jdbc.sql(LOCK).query(row -> {});
+            jdbc.sql("DELETE FROM " + configuration.getTable() + " WHERE script = 'R__distribute.sql'")
+                    .update();
         }
         // With nothing to migrate, take no lock, so that this server cannot block others if it freezes now
         if (flyway.validateWithResult().validationSuccessful) {
@@ -110,7 +111,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
         if (configuration.getDefaultSchema() == null && configuration.getSchemas().length == 0) {
             checkCreatePermission(jdbc);
         }
-        jdbc.execute(LOCK);
+        jdbc.sql(LOCK).query(row -> {});
         MigrateResult result = flyway.migrate();
         if (result.targetSchemaVersion != null) {
             log.info("Migrated the database schema to version {}", result.targetSchemaVersion);
@@ -120,8 +121,8 @@ class SchemaMigration implements FlywayMigrationStrategy {
     }
 
     /** Fails at once with advice. Flyway would retry for ten seconds, and then not say what to do. */
-    private void checkCreatePermission(JdbcTemplate jdbc) {
-        jdbc.query(CREATE_PERMISSION, row -> {
+    private void checkCreatePermission(JdbcClient jdbc) {
+        jdbc.sql(CREATE_PERMISSION).query(row -> {
             if (!row.getBoolean("allowed")) {
                 String role = row.getString("role");
                 throw new DatabaseSetupException(

@@ -8,7 +8,6 @@ import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
 import dev.polyqueue.engine.message.fifo.FifoKey;
 import dev.polyqueue.engine.message.fifo.FifoRow;
@@ -177,29 +176,14 @@ public class DeadLetterMover {
         List<NewFifoDelivery> ordered = new ArrayList<>();
         for (IncomingMessage each : incoming) {
             if (each.queue().isFifo()) {
-                ordered.add(fifoRow(each, now));
+                ordered.add(NewFifoDelivery.rewritten(
+                        each.messageGroup(), each.message(), each.id(), each.sentAt(), each.source(), now));
             } else {
                 unordered.add(each);
             }
         }
         fifo.append(ordered);
         repository.insert(unordered, now);
-    }
-
-    private static NewFifoDelivery fifoRow(IncomingMessage each, long now) {
-        return new NewFifoDelivery(
-                each.messageGroup(),
-                "",
-                null,
-                now,
-                each.id(),
-                each.id(),
-                each.sentAt(),
-                0,
-                0,
-                each.source(),
-                PackedAttributes.pack(each.message().attributes()),
-                each.message().body());
     }
 
     private DeadLetterFormat format(Queue queue) {

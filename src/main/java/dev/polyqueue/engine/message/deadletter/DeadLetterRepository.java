@@ -121,7 +121,7 @@ class DeadLetterRepository {
     private static final String INSERT = """
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, id, sent_at, source, attributes, body,
                                   visible_at)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:id::int8[]),
+            VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:id::int8[]),
                     unnest(:sentAt::int8[]), unnest(:source::text[]), unnest(:attributes::bytea[]),
                     unnest(:body::bytea[]), :now)
             """;
@@ -188,8 +188,7 @@ class DeadLetterRepository {
 
     private void insert(QueuePartition<IncomingMessage> part, long now) {
         List<IncomingMessage> rows = part.rows();
-        part.sql(jdbc, part.insert(INSERT))
-                .param("queueIds", longs(rows, row -> row.queue().id()))
+        part.insert(jdbc, INSERT, longs(rows, row -> row.queue().id()))
                 .param(
                         "consumerGroupId",
                         ints(rows, row -> row.queue().primary().id()))

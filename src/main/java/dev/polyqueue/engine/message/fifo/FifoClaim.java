@@ -10,7 +10,6 @@ import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
-import dev.polyqueue.engine.sql.Pipeline;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -32,7 +31,6 @@ final class FifoClaim {
 
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
-    private final Pipeline pipeline;
     private final ClaimRequest request;
     private final long now;
     private final long hiddenUntil;
@@ -44,14 +42,12 @@ final class FifoClaim {
     FifoClaim(
             FifoDeliveryRepository deliveries,
             MessageGroupRepository messageGroups,
-            Pipeline pipeline,
             ClaimRequest request,
             long now,
             long maxBytes,
             long maxMessageBytes) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
-        this.pipeline = pipeline;
         this.request = request;
         this.now = now;
         this.hiddenUntil = now + request.visibilityTimeoutMillis();
@@ -115,9 +111,8 @@ final class FifoClaim {
         List<FifoKey> keys =
                 keys(plan.headsByReceiver.stream().flatMap(List::stream).toList());
         Map<Long, Delivery> claimed = new HashMap<>();
-        pipeline.run(
-                messageGroups.settingHeads(plan.visited),
-                deliveries.claiming(keys, now, hiddenUntil, row -> claimed.put(row.id(), delivery(row))));
+        messageGroups.setHeads(plan.visited);
+        deliveries.claim(keys, now, hiddenUntil).forEach(row -> claimed.put(row.id(), delivery(row)));
         List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
         plan.headsByReceiver.forEach(forReceiver -> deliveriesByReceiver.add(forReceiver.stream()
                 .map(head -> Objects.requireNonNull(claimed.get(head.id())))

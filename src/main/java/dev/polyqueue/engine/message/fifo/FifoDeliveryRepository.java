@@ -16,8 +16,6 @@ import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
-import dev.polyqueue.engine.sql.BoundStatement;
-import dev.polyqueue.engine.sql.Pipeline;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -28,10 +26,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
@@ -53,8 +50,9 @@ public class FifoDeliveryRepository {
     private static final String TAKE_DEDUPLICATION_IDS = """
             INSERT INTO fifo_deduplication AS taken
               (queue_id, consumer_group_id, scope, deduplication, id, sequence, expires_at)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:scope::text[]), unnest(:deduplication::text[]),
-                    unnest(:id::int8[]), unnest(:sequence::int8[]), unnest(:expiresAt::int8[]))
+            VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:scope::text[]),
+                    unnest(:deduplication::text[]), unnest(:id::int8[]), unnest(:sequence::int8[]),
+                    unnest(:expiresAt::int8[]))
             ON CONFLICT (consumer_group_id, scope, deduplication, queue_id) DO UPDATE
               SET id = EXCLUDED.id, sequence = EXCLUDED.sequence, expires_at = EXCLUDED.expires_at
               WHERE taken.expires_at <= EXCLUDED.expires_at - :window
@@ -67,7 +65,7 @@ public class FifoDeliveryRepository {
     private static final String INSERT = """
             INSERT INTO fifo_delivery (queue_id, consumer_group_id, message_group, sequence, visible_at, id, sent_at,
                                        receive_count, previous_receives, first_received_at, source, attributes, body)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]),
+            VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]),
                     unnest(:sequence::int8[]), unnest(:visibleAt::int8[]), unnest(:id::int8[]), unnest(:sentAt::int8[]),
                     unnest(:receives::int4[]), unnest(:receives::int4[]), unnest(:firstReceivedAt::int8[]),
                     unnest(:source::text[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]))
@@ -188,17 +186,18 @@ public class FifoDeliveryRepository {
             long visibleAt = settlement.rule() == ReceiptRule.ONCE ? receipt.visibleAt() : ANY_TIME;
             return new Received(FifoKey.of(receipt), receipt.receiveCount(), visibleAt);
         }
+
+        static Received read(ResultSet row, int number) throws SQLException {
+            return new Received(readKey(row), row.getInt("receive_count"), row.getLong("visible_at"));
+        }
     }
 
     private final JdbcClient jdbc;
-    private final Pipeline pipeline;
     private final Distribution distribution;
     private final MessageGroupRepository messageGroups;
 
-    FifoDeliveryRepository(
-            JdbcClient jdbc, Pipeline pipeline, Distribution distribution, MessageGroupRepository messageGroups) {
+    FifoDeliveryRepository(JdbcClient jdbc, Distribution distribution, MessageGroupRepository messageGroups) {
         this.jdbc = jdbc;
-        this.pipeline = pipeline;
         this.distribution = distribution;
         this.messageGroups = messageGroups;
     }
@@ -231,8 +230,8 @@ public class FifoDeliveryRepository {
             locks.setTail(row.group(), new Tail(tail.version(), row.sequence(), false));
             sequences.put(row.id(), row.sequence());
         }
-        pipeline.run(
-                split(accepted).map(FifoDeliveryRepository::inserting).toList(), messageGroups.settingHeads(heads));
+        split(accepted).forEach(this::insert);
+        messageGroups.setHeads(heads);
         return sequences;
     }
 
@@ -256,24 +255,25 @@ public class FifoDeliveryRepository {
     /** Takes the deduplication IDs that are free, and returns the messages that are not duplicates. */
     private List<NewFifoDelivery> withoutDuplicates(List<NewFifoDelivery> rows) {
         Set<Long> admitted = new HashSet<>();
-        pipeline.run(split(rows.stream()
-                        .filter(row -> row.deduplicationId() != null)
-                        .toList())
-                .map(part -> withRows(TAKE_DEDUPLICATION_IDS, part)
-                        .param("scope", texts(part.rows(), NewFifoDelivery::scope))
-                        .param("deduplication", texts(part.rows(), NewFifoDelivery::deduplicationId))
-                        .param("expiresAt", longs(part.rows(), row -> row.sentAt() + DEDUPLICATION_MILLIS))
-                        .param("window", DEDUPLICATION_MILLIS)
-                        .onRow(row -> admitted.add(row.getLong("id"))))
-                .toList());
+        List<NewFifoDelivery> withIds =
+                rows.stream().filter(row -> row.deduplicationId() != null).toList();
+        for (QueuePartition<NewFifoDelivery> part : split(withIds)) {
+            admitted.addAll(withRows(TAKE_DEDUPLICATION_IDS, part)
+                    .param("scope", texts(part.rows(), NewFifoDelivery::scope))
+                    .param("deduplication", texts(part.rows(), NewFifoDelivery::deduplicationId))
+                    .param("expiresAt", longs(part.rows(), row -> row.sentAt() + DEDUPLICATION_MILLIS))
+                    .param("window", DEDUPLICATION_MILLIS)
+                    .query((row, n) -> row.getLong("id"))
+                    .list());
+        }
         return rows.stream()
                 .filter(row -> row.deduplicationId() == null || admitted.contains(row.id()))
                 .toList();
     }
 
-    private static BoundStatement inserting(QueuePartition<NewFifoDelivery> part) {
+    private void insert(QueuePartition<NewFifoDelivery> part) {
         List<NewFifoDelivery> rows = part.rows();
-        return withRows(INSERT, part)
+        withRows(INSERT, part)
                 .param("messageGroup", texts(rows, row -> row.group().name()))
                 .param("visibleAt", longs(rows, NewFifoDelivery::visibleAt))
                 .param("sentAt", longs(rows, NewFifoDelivery::sentAt))
@@ -285,21 +285,24 @@ public class FifoDeliveryRepository {
                                 .toArray(Long[]::new))
                 .param("source", texts(rows, NewFifoDelivery::source))
                 .param("attributes", bytes(rows, NewFifoDelivery::attributes))
-                .param("body", bytes(rows, NewFifoDelivery::body));
+                .param("body", bytes(rows, NewFifoDelivery::body))
+                .update();
     }
 
     /** Finds the messages that hold the given deduplication IDs. */
     Map<DeduplicationKey, Original> originals(List<DeduplicationKey> keys) {
         Map<DeduplicationKey, Original> originals = new HashMap<>();
-        pipeline.run(distribution.split(keys, DeduplicationKey::queueId).stream()
-                .map(part -> part.bind(ORIGINALS)
-                        .param("consumerGroupId", ints(part.rows(), DeduplicationKey::consumerGroupId))
-                        .param("scope", texts(part.rows(), DeduplicationKey::scope))
-                        .param("deduplication", texts(part.rows(), DeduplicationKey::deduplicationId))
-                        .onRow(row -> originals.put(
+        for (QueuePartition<DeduplicationKey> part : distribution.split(keys, DeduplicationKey::queueId)) {
+            part.sql(jdbc, ORIGINALS)
+                    .param("consumerGroupId", ints(part.rows(), DeduplicationKey::consumerGroupId))
+                    .param("scope", texts(part.rows(), DeduplicationKey::scope))
+                    .param("deduplication", texts(part.rows(), DeduplicationKey::deduplicationId))
+                    .query(row -> {
+                        originals.put(
                                 part.rows().get(row.getInt("position") - 1),
-                                new Original(row.getLong("id"), row.getLong("sequence")))))
-                .toList());
+                                new Original(row.getLong("id"), row.getLong("sequence")));
+                    });
+        }
         return originals;
     }
 
@@ -323,44 +326,57 @@ public class FifoDeliveryRepository {
                 .list();
     }
 
-    /** Returns the statements that claim messages. They pass the messages to the consumer in any order. */
-    List<BoundStatement> claiming(List<FifoKey> keys, long now, long hiddenUntil, Consumer<FifoRow> claimed) {
-        return withKeys(CLAIM, keys)
-                .map(statement -> statement
-                        .param("hiddenUntil", hiddenUntil)
-                        .param("now", now)
-                        .onRow(row -> claimed.accept(FifoRow.read(row, 0))))
-                .toList();
+    /** Hides messages, raises their receive count, and returns them in any order. */
+    List<FifoRow> claim(List<FifoKey> keys, long now, long hiddenUntil) {
+        List<FifoRow> claimed = new ArrayList<>();
+        for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
+            claimed.addAll(withKeys(CLAIM, part)
+                    .param("hiddenUntil", hiddenUntil)
+                    .param("now", now)
+                    .query(FifoRow::read)
+                    .list());
+        }
+        return claimed;
     }
 
-    /** Returns the statements that delete the messages whose receipts are still valid, and report each one. */
-    List<BoundStatement> deletingInFlight(Collection<Settlement> deletions, Consumer<Received> deleted) {
-        return distribution.split(deletions, each -> each.receipt().queueId()).stream()
-                .map(part -> withReceipts(DELETE_IN_FLIGHT, part, deleted))
-                .toList();
+    /** Deletes the messages whose receipts are still valid, and returns those receives. */
+    Set<Received> deleteInFlight(Collection<Settlement> deletions) {
+        Set<Received> deleted = new HashSet<>();
+        for (QueuePartition<Settlement> part :
+                distribution.split(deletions, each -> each.receipt().queueId())) {
+            deleted.addAll(
+                    withReceipts(DELETE_IN_FLIGHT, part).query(Received::read).list());
+        }
+        return deleted;
     }
 
-    /** Returns the statements that hide the messages whose receipts are still valid, and report each one. */
-    List<BoundStatement> hidingInFlight(
-            Collection<Settlement> changes, ToLongFunction<Settlement> hiddenUntil, Consumer<Received> hidden) {
-        return distribution.split(changes, each -> each.receipt().queueId()).stream()
-                .map(part -> withReceipts(HIDE_IN_FLIGHT, part, hidden)
-                        .param("hiddenUntil", longs(part.rows(), hiddenUntil))
-                        .param("takesBack", booleans(part.rows(), Settlement::takesBackReceive)))
-                .toList();
+    /** Changes the visibility of the messages whose receipts are still valid, and returns those receives. */
+    Set<Received> hideInFlight(Collection<Settlement> changes, ToLongFunction<Settlement> hiddenUntil) {
+        Set<Received> hidden = new HashSet<>();
+        for (QueuePartition<Settlement> part :
+                distribution.split(changes, each -> each.receipt().queueId())) {
+            hidden.addAll(withReceipts(HIDE_IN_FLIGHT, part)
+                    .param("hiddenUntil", longs(part.rows(), hiddenUntil))
+                    .param("takesBack", booleans(part.rows(), Settlement::takesBackReceive))
+                    .query(Received::read)
+                    .list());
+        }
+        return hidden;
     }
 
     /** Deletes messages, in flight or not, without reading them. */
     void delete(List<FifoKey> keys) {
-        pipeline.run(withKeys(DELETE, keys).toList());
+        for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
+            withKeys(DELETE, part).update();
+        }
     }
 
     /** Deletes messages, in flight or not, and returns them in the order of their sequence numbers. */
     public List<FifoRow> remove(List<FifoKey> keys) {
         List<FifoRow> removed = new ArrayList<>();
-        pipeline.run(withKeys(REMOVE, keys)
-                .map(statement -> statement.onRow(row -> removed.add(FifoRow.read(row, 0))))
-                .toList());
+        for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
+            removed.addAll(withKeys(REMOVE, part).query(FifoRow::read).list());
+        }
         removed.sort(Comparator.comparingLong(FifoRow::sequence));
         return removed;
     }
@@ -368,43 +384,40 @@ public class FifoDeliveryRepository {
     /** Finds the messages that exist, in flight or not. */
     Set<FifoKey> existing(List<FifoKey> keys) {
         Set<FifoKey> existing = new HashSet<>();
-        pipeline.run(withKeys(EXISTING, keys)
-                .map(statement -> statement.onRow(row -> existing.add(key(row))))
-                .toList());
+        for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
+            existing.addAll(
+                    withKeys(EXISTING, part).query((row, n) -> readKey(row)).list());
+        }
         return existing;
     }
 
-    private Stream<QueuePartition<NewFifoDelivery>> split(List<NewFifoDelivery> rows) {
-        return distribution.split(rows, row -> row.group().queueId()).stream();
+    private List<QueuePartition<NewFifoDelivery>> split(List<NewFifoDelivery> rows) {
+        return distribution.split(rows, row -> row.group().queueId());
     }
 
-    private static BoundStatement withRows(String insert, QueuePartition<NewFifoDelivery> part) {
+    private StatementSpec withRows(String insert, QueuePartition<NewFifoDelivery> part) {
         List<NewFifoDelivery> rows = part.rows();
-        return part.bind(part.insert(insert))
-                .param("queueIds", longs(rows, row -> row.group().queueId()))
+        return part.insert(jdbc, insert, longs(rows, row -> row.group().queueId()))
                 .param("consumerGroupId", ints(rows, row -> row.group().consumerGroupId()))
                 .param("id", longs(rows, NewFifoDelivery::id))
                 .param("sequence", longs(rows, NewFifoDelivery::sequence));
     }
 
-    private static BoundStatement withReceipts(
-            String sql, QueuePartition<Settlement> part, Consumer<Received> settled) {
+    private StatementSpec withReceipts(String sql, QueuePartition<Settlement> part) {
         List<Settlement> rows = part.rows();
         List<FifoKey> keys =
                 rows.stream().map(each -> FifoKey.of(each.receipt())).toList();
-        return withKeys(part.bind(sql), keys)
+        return withKeys(part.sql(jdbc, sql), keys)
                 .param("receives", ints(rows, each -> each.receipt().receiveCount()))
                 .param("visibleAt", longs(rows, each -> Received.of(each).visibleAt()))
-                .param("now", longs(rows, Settlement::now))
-                .onRow(row ->
-                        settled.accept(new Received(key(row), row.getInt("receive_count"), row.getLong("visible_at"))));
+                .param("now", longs(rows, Settlement::now));
     }
 
-    private Stream<BoundStatement> withKeys(String sql, List<FifoKey> keys) {
-        return distribution.split(keys, FifoKey::queueId).stream().map(part -> withKeys(part.bind(sql), part.rows()));
+    private StatementSpec withKeys(String sql, QueuePartition<FifoKey> part) {
+        return withKeys(part.sql(jdbc, sql), part.rows());
     }
 
-    private static BoundStatement withKeys(BoundStatement statement, List<FifoKey> keys) {
+    private static StatementSpec withKeys(StatementSpec statement, List<FifoKey> keys) {
         return statement
                 .param("queueIds", longs(keys, FifoKey::queueId))
                 .param("consumerGroupId", ints(keys, FifoKey::consumerGroupId))
@@ -412,7 +425,7 @@ public class FifoDeliveryRepository {
                 .param("sequence", longs(keys, FifoKey::sequence));
     }
 
-    private static FifoKey key(ResultSet row) throws SQLException {
+    private static FifoKey readKey(ResultSet row) throws SQLException {
         return new FifoKey(
                 row.getLong("queue_id"),
                 row.getInt("consumer_group_id"),

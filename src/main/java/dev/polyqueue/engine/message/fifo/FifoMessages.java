@@ -5,8 +5,6 @@ import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.RoutedMessage;
@@ -18,13 +16,10 @@ import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Original;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
-import dev.polyqueue.engine.sql.Pipeline;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +34,6 @@ public class FifoMessages {
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
     private final ActiveConsumerGroupRepository active;
-    private final Pipeline pipeline;
     private final Watermarks watermarks;
     private final UniqueIds ids;
     private final long maxMessageBytes;
@@ -48,14 +42,12 @@ public class FifoMessages {
             FifoDeliveryRepository deliveries,
             MessageGroupRepository messageGroups,
             ActiveConsumerGroupRepository active,
-            Pipeline pipeline,
             Watermarks watermarks,
             UniqueIds ids,
             MemoryBudget memory) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
         this.active = active;
-        this.pipeline = pipeline;
         this.watermarks = watermarks;
         this.ids = ids;
         this.maxMessageBytes = memory.maxMessageBytes();
@@ -75,8 +67,8 @@ public class FifoMessages {
         if (!messages.stream().allMatch(message -> locks.confirms(message.queue()))) {
             throw new QueueChangedException();
         }
-        pipeline.run(active.versionChecks(
-                queues.stream().filter(queue -> !locks.confirms(queue)).toList()));
+        active.requireCurrent(
+                queues.stream().filter(queue -> !locks.confirms(queue)).toList());
         return locks;
     }
 
@@ -85,7 +77,8 @@ public class FifoMessages {
      */
     public List<SentMessage> send(MessageGroupLocks locks, List<RoutedMessage> messages, Times times) {
         List<NewFifoDelivery> rows = messages.stream()
-                .map(message -> row(message, times.of(message.queue().account())))
+                .map(message -> NewFifoDelivery.sent(
+                        message, ids.next(), times.of(message.queue().account())))
                 .toList();
         Map<DeduplicationKey, NewFifoDelivery> firsts = new HashMap<>();
         List<NewFifoDelivery> distinct = new ArrayList<>();
@@ -118,26 +111,6 @@ public class FifoMessages {
                 .toList();
     }
 
-    private NewFifoDelivery row(RoutedMessage routed, long now) {
-        NewMessage message = routed.message();
-        MessageGroupKey group = MessageGroupKey.of(routed);
-        boolean perMessageGroup = routed.queue().settings().deduplicationScope() == DeduplicationScope.MESSAGE_GROUP;
-        long id = ids.next();
-        return new NewFifoDelivery(
-                group,
-                perMessageGroup ? group.name() : "",
-                message.deduplicationId(),
-                now + message.delayMillis(),
-                id,
-                id,
-                now,
-                0,
-                0,
-                null,
-                PackedAttributes.pack(message.attributes()),
-                message.body());
-    }
-
     /**
      * Deletes messages of locked message groups or changes their visibility. A receipt is valid only while its receive
      * keeps the message in flight. Of several changes with the same receipt, the last one counts, or with
@@ -152,12 +125,9 @@ public class FifoMessages {
                     .merge(Received.of(each), each, (first, last) -> isOnce(last) ? first : last);
             times.put(MessageGroupKey.of(each.receipt()), each.now());
         }
-        Set<Received> hidden = new HashSet<>();
-        Set<Received> deleted = new HashSet<>();
-        pipeline.run(
-                deliveries.hidingInFlight(changes.values(), Settlement::hiddenUntil, hidden::add),
-                deliveries.deletingInFlight(deletions.values(), deleted::add),
-                messageGroups.updatingHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group))));
+        Set<Received> hidden = deliveries.hideInFlight(changes.values(), Settlement::hiddenUntil);
+        Set<Received> deleted = deliveries.deleteInFlight(deletions.values());
+        messageGroups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)));
 
         Map<Settlement, Settled> done = new IdentityHashMap<>();
         List<FifoKey> missed = new ArrayList<>();
@@ -185,7 +155,7 @@ public class FifoMessages {
 
     /** @param maxBytes the most bytes of bodies and attributes to read */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
-        return new FifoClaim(deliveries, messageGroups, pipeline, request, now, maxBytes, maxMessageBytes)
+        return new FifoClaim(deliveries, messageGroups, request, now, maxBytes, maxMessageBytes)
                 .run(watermarks.begin(request, Buckets.DEFAULT));
     }
 }

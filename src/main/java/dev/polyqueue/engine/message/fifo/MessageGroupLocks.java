@@ -22,13 +22,13 @@ public final class MessageGroupLocks {
         static final Tail NONE = new Tail(0, 0, true);
     }
 
-    private final Map<Integer, Long> queueVersions = new HashMap<>();
-    private final Map<MessageGroupKey, Tail> tails = new HashMap<>();
+    private final Map<Integer, Long> queueVersions;
+    private final Map<MessageGroupKey, Tail> tails;
 
-    MessageGroupLocks() {}
-
-    void setQueueVersion(int consumerGroupId, long version) {
-        queueVersions.put(consumerGroupId, version);
+    /** @param queueVersions by consumer group ID */
+    MessageGroupLocks(Map<Integer, Long> queueVersions, Map<MessageGroupKey, Tail> tails) {
+        this.queueVersions = queueVersions;
+        this.tails = new HashMap<>(tails);
     }
 
     /** Whether the queue's consumer group is locked, and the caller's copy of the queue is up to date. */

@@ -13,9 +13,8 @@ import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
-import dev.polyqueue.engine.sql.BoundStatement;
-import dev.polyqueue.engine.sql.Pipeline;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
 
 /**
@@ -125,8 +125,9 @@ public class MessageGroupRepository {
     private static final String SET_HEADS = """
             INSERT INTO fifo_message_group AS known
               (queue_id, consumer_group_id, message_group, version, ready_at, first_sequence, last_sequence)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]), unnest(:version::int8[]),
-                    unnest(:readyAt::int8[]), unnest(:firstSequence::int8[]), unnest(:lastSequence::int8[]))
+            VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:messageGroup::text[]),
+                    unnest(:version::int8[]), unnest(:readyAt::int8[]), unnest(:firstSequence::int8[]),
+                    unnest(:lastSequence::int8[]))
             ON CONFLICT (consumer_group_id, message_group, version, queue_id) DO UPDATE
               SET version = known.version + 1, ready_at = EXCLUDED.ready_at, first_sequence = EXCLUDED.first_sequence,
                   last_sequence = greatest(known.last_sequence, EXCLUDED.last_sequence)
@@ -195,12 +196,10 @@ public class MessageGroupRepository {
     record NewHead(MessageGroupKey group, long version, long readyAt, long firstSequence, long lastSequence) {}
 
     private final JdbcClient jdbc;
-    private final Pipeline pipeline;
     private final Distribution distribution;
 
-    MessageGroupRepository(JdbcClient jdbc, Pipeline pipeline, Distribution distribution) {
+    MessageGroupRepository(JdbcClient jdbc, Distribution distribution) {
         this.jdbc = jdbc;
-        this.pipeline = pipeline;
         this.distribution = distribution;
     }
 
@@ -226,35 +225,43 @@ public class MessageGroupRepository {
                 .sorted(MessageGroupKey.ORDER)
                 .toList();
         List<QueuePartition<MessageGroupKey>> parts = distribution.split(sorted, MessageGroupKey::queueId);
-        MessageGroupLocks locks = new MessageGroupLocks();
-        pipeline.run(
-                parts.stream().map(part -> lockConsumerGroups(part, locks)).toList(),
-                parts.stream().map(part -> lockGroups(part, withTail, locks)).toList());
-        return locks;
+        Map<Integer, Long> queueVersions = new HashMap<>();
+        parts.forEach(part -> queueVersions.putAll(lockConsumerGroups(part)));
+        Map<MessageGroupKey, Tail> tails = new HashMap<>();
+        parts.forEach(part -> tails.putAll(lockGroups(part, withTail)));
+        return new MessageGroupLocks(queueVersions, tails);
     }
 
-    private static BoundStatement lockConsumerGroups(QueuePartition<MessageGroupKey> part, MessageGroupLocks locks) {
+    /** Returns the queue's version for each consumer group that is still active. */
+    private Map<Integer, Long> lockConsumerGroups(QueuePartition<MessageGroupKey> part) {
         Map<Integer, Long> queueIds = new TreeMap<>();
         part.rows().forEach(group -> queueIds.put(group.consumerGroupId(), group.queueId()));
-        return part.bind(LOCK_CONSUMER_GROUPS)
+        Map<Integer, Long> queueVersions = new HashMap<>();
+        part.sql(jdbc, LOCK_CONSUMER_GROUPS)
                 .param("queueIds", longs(queueIds.values(), Long::longValue))
                 .param("consumerGroupId", ints(queueIds.keySet(), Integer::intValue))
-                .onRow(row -> locks.setQueueVersion(row.getInt("consumer_group_id"), row.getLong("queue_version")));
+                .query(row -> {
+                    queueVersions.put(row.getInt("consumer_group_id"), row.getLong("queue_version"));
+                });
+        return queueVersions;
     }
 
-    private static BoundStatement lockGroups(
-            QueuePartition<MessageGroupKey> part, Set<MessageGroupKey> appending, MessageGroupLocks locks) {
-        return withGroups(LOCK, part)
+    /** Returns the tail of each message group that has a row. */
+    private Map<MessageGroupKey, Tail> lockGroups(
+            QueuePartition<MessageGroupKey> part, Set<MessageGroupKey> appending) {
+        Map<MessageGroupKey, Tail> tails = new HashMap<>();
+        withGroups(part.sql(jdbc, LOCK), part.rows())
                 .param("appending", booleans(part.rows(), appending::contains))
-                .onRow(row -> {
+                .query(row -> {
                     long lastMessage = row.getLong("last_message"); // 0 if there is none
-                    locks.setTail(
+                    tails.put(
                             part.rows().get(row.getInt("position") - 1),
                             new Tail(
                                     row.getLong("version"),
                                     Math.max(row.getLong("last_sequence"), lastMessage),
                                     lastMessage == 0));
                 });
+        return tails;
     }
 
     /** Like {@link #lock(Collection)} for message groups of a dead-letter queue, but does not wait. */
@@ -297,43 +304,37 @@ public class MessageGroupRepository {
 
     /** Updates the rows of locked message groups after their messages have changed. */
     public void updateHeads(Collection<MessageGroupKey> groups, long now) {
-        pipeline.run(updatingHeads(groups, group -> now));
+        updateHeads(groups, group -> now);
     }
 
-    /**
-     * The statements of {@link #updateHeads}.
-     *
-     * @param now the time of each message group's account
-     */
-    List<BoundStatement> updatingHeads(Collection<MessageGroupKey> groups, ToLongFunction<MessageGroupKey> now) {
-        return distribution.split(groups.stream().distinct().toList(), MessageGroupKey::queueId).stream()
-                .map(part -> withGroups(UPDATE_HEADS, part).param("now", longs(part.rows(), now)))
-                .toList();
+    /** @param now the time of each message group's account */
+    void updateHeads(Collection<MessageGroupKey> groups, ToLongFunction<MessageGroupKey> now) {
+        List<MessageGroupKey> distinct = groups.stream().distinct().toList();
+        for (QueuePartition<MessageGroupKey> part : distribution.split(distinct, MessageGroupKey::queueId)) {
+            withGroups(part.sql(jdbc, UPDATE_HEADS), part.rows())
+                    .param("now", longs(part.rows(), now))
+                    .update();
+        }
     }
 
-    /** A cheaper form of {@link #updatingHeads} for callers that know the first messages. Also creates missing rows. */
-    List<BoundStatement> settingHeads(List<NewHead> heads) {
-        return distribution.split(heads, head -> head.group().queueId()).stream()
-                .map(part -> part.bind(part.insert(SET_HEADS))
-                        .param(
-                                "queueIds",
-                                longs(part.rows(), head -> head.group().queueId()))
-                        .param(
-                                "consumerGroupId",
-                                ints(part.rows(), head -> head.group().consumerGroupId()))
-                        .param(
-                                "messageGroup",
-                                texts(part.rows(), head -> head.group().name()))
-                        .param("version", longs(part.rows(), NewHead::version))
-                        .param("readyAt", longs(part.rows(), NewHead::readyAt))
-                        .param("firstSequence", longs(part.rows(), NewHead::firstSequence))
-                        .param("lastSequence", longs(part.rows(), NewHead::lastSequence)))
-                .toList();
+    /** A cheaper form of {@link #updateHeads} for callers that know the first messages. Also creates missing rows. */
+    void setHeads(List<NewHead> heads) {
+        for (QueuePartition<NewHead> part :
+                distribution.split(heads, head -> head.group().queueId())) {
+            List<NewHead> rows = part.rows();
+            List<MessageGroupKey> groups = rows.stream().map(NewHead::group).toList();
+            withGroups(part.insert(jdbc, SET_HEADS, longs(groups, MessageGroupKey::queueId)), groups)
+                    .param("version", longs(rows, NewHead::version))
+                    .param("readyAt", longs(rows, NewHead::readyAt))
+                    .param("firstSequence", longs(rows, NewHead::firstSequence))
+                    .param("lastSequence", longs(rows, NewHead::lastSequence))
+                    .update();
+        }
     }
 
-    private static BoundStatement withGroups(String sql, QueuePartition<MessageGroupKey> part) {
-        return part.bind(sql)
-                .param("consumerGroupId", ints(part.rows(), MessageGroupKey::consumerGroupId))
-                .param("messageGroup", texts(part.rows(), MessageGroupKey::name));
+    private static StatementSpec withGroups(StatementSpec statement, List<MessageGroupKey> groups) {
+        return statement
+                .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
+                .param("messageGroup", texts(groups, MessageGroupKey::name));
     }
 }

@@ -1,7 +1,11 @@
 package dev.polyqueue.engine.message.fifo;
 
 import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +34,50 @@ public record NewFifoDelivery(
         byte @Nullable [] attributes,
         byte[] body) {
 
+    private static final String WHOLE_QUEUE = "";
+    private static final int NO_RECEIVES = 0;
+    private static final long NEVER = 0;
+
+    /** A newly sent message. */
+    static NewFifoDelivery sent(RoutedMessage routed, long id, long now) {
+        NewMessage message = routed.message();
+        MessageGroupKey group = MessageGroupKey.of(routed);
+        boolean perMessageGroup = routed.queue().settings().deduplicationScope() == DeduplicationScope.MESSAGE_GROUP;
+        return new NewFifoDelivery(
+                group,
+                perMessageGroup ? group.name() : WHOLE_QUEUE,
+                message.deduplicationId(),
+                now + message.delayMillis(),
+                id,
+                id,
+                now,
+                NO_RECEIVES,
+                NEVER,
+                null,
+                PackedAttributes.pack(message.attributes()),
+                message.body());
+    }
+
     /** A message that returns from a dead-letter queue, as a new one. */
     public static NewFifoDelivery redriven(FifoRow row, Queue destination, long id, long now) {
         MessageGroupKey group = MessageGroupKey.of(destination, row.messageGroup());
-        return new NewFifoDelivery(group, "", null, now, id, id, now, 0, 0, null, row.attributes(), row.body());
+        return new NewFifoDelivery(
+                group, WHOLE_QUEUE, null, now, id, id, now, NO_RECEIVES, NEVER, null, row.attributes(), row.body());
+    }
+
+    /** A message that its API has rewritten for another queue, as MNS does with dead letters. It is visible at once. */
+    public static NewFifoDelivery rewritten(
+            MessageGroupKey group, NewMessage message, long id, long sentAt, @Nullable String source, long now) {
+        byte[] attributes = PackedAttributes.pack(message.attributes());
+        return new NewFifoDelivery(
+                group, WHOLE_QUEUE, null, now, id, id, sentAt, NO_RECEIVES, NEVER, source, attributes, message.body());
     }
 
     /** A message in the dead-letter queue, where it is visible at once and counts as newly sent. */
     static NewFifoDelivery deadLetter(FifoRow row, DeadLetterTarget target, long now) {
         return new NewFifoDelivery(
                 new MessageGroupKey(target.queue().id(), target.consumerGroupId(), row.messageGroup()),
-                "",
+                WHOLE_QUEUE,
                 null,
                 now,
                 row.id(),

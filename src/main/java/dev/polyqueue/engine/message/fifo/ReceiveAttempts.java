@@ -6,7 +6,6 @@ import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.fifo.ReceiveAttemptRepository.Stored;
-import dev.polyqueue.engine.sql.Pipeline;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -19,17 +18,14 @@ public class ReceiveAttempts {
     private final ReceiveAttemptRepository attempts;
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
-    private final Pipeline pipeline;
 
     ReceiveAttempts(
             ReceiveAttemptRepository attempts,
             FifoDeliveryRepository deliveries,
-            MessageGroupRepository messageGroups,
-            Pipeline pipeline) {
+            MessageGroupRepository messageGroups) {
         this.attempts = attempts;
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
-        this.pipeline = pipeline;
     }
 
     /** @param receipts the receipts of one receive, at least one */
@@ -60,9 +56,8 @@ public class ReceiveAttempts {
         List<Settlement> changes = receipts.stream()
                 .map(receipt -> new Settlement(receipt, ReceiptRule.IN_FLIGHT, timeoutMillis, false, now))
                 .toList();
-        pipeline.run(
-                deliveries.hidingInFlight(changes, change -> now + timeoutMillis, hidden -> {}),
-                messageGroups.updatingHeads(keys, group -> now));
+        deliveries.hideInFlight(changes, change -> now + timeoutMillis);
+        messageGroups.updateHeads(keys, now);
         attempts.save(queueId, consumerGroupId, attemptId, new Stored(now + timeoutMillis, receipts), now);
         // With the original receipts, so that the receipt handles stay the same.
         return new Attempt.Repeated(IntStream.range(0, receipts.size())

@@ -7,7 +7,6 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import static java.util.stream.Collectors.toSet;
 
-import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.QueuePartition;
 import dev.polyqueue.engine.message.Channel;
@@ -18,11 +17,8 @@ import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.Watermarks.Scan;
-import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.sql.BoundStatement;
-import dev.polyqueue.engine.sql.Pipeline;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -59,7 +55,7 @@ public class DeliveryRepository {
     private static final String INSERT = MessageSql.expand("""
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel,
                                   message_group_hash, attributes, body)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
+            VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
                     unnest(:id::int8[]), unnest(:sentAt::int8[]), unnest(:channel::text[]),
                     unnest(array_replace(:messageGroupHash::int8[], ${noMessageGroup}, NULL)),
                     unnest(:attributes::bytea[]), unnest(:body::bytea[]))
@@ -67,13 +63,13 @@ public class DeliveryRepository {
 
     private static final String INSERT_PAYLOADS = """
             INSERT INTO payload (queue_id, id, attributes, body)
-            VALUES (:queueId, unnest(:id::int8[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]))
+            VALUES (:rowQueueId, unnest(:id::int8[]), unnest(:attributes::bytea[]), unnest(:body::bytea[]))
             """;
 
     /** Stores the current positions of deliveries, so that receipts with an earlier position still find them. */
     private static final String RECORD_MOVED = """
             INSERT INTO moved_delivery (queue_id, consumer_group_id, bucket, visible_at, id)
-            VALUES (:queueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
+            VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
                     unnest(:id::int8[]))
             ON CONFLICT (consumer_group_id, id, queue_id) DO UPDATE
               SET bucket = EXCLUDED.bucket, visible_at = EXCLUDED.visible_at
@@ -330,62 +326,44 @@ public class DeliveryRepository {
 
     private final JdbcClient jdbc;
     private final Distribution distribution;
-    private final Pipeline pipeline;
-    private final ActiveConsumerGroupRepository active;
     private final long maxMessageBytes;
 
-    DeliveryRepository(
-            JdbcClient jdbc,
-            Distribution distribution,
-            Pipeline pipeline,
-            ActiveConsumerGroupRepository active,
-            MemoryBudget memory) {
+    DeliveryRepository(JdbcClient jdbc, Distribution distribution, MemoryBudget memory) {
         this.jdbc = jdbc;
         this.distribution = distribution;
-        this.pipeline = pipeline;
-        this.active = active;
         this.maxMessageBytes = memory.maxMessageBytes();
     }
 
-    /** Inserts deliveries for consumer groups that the transaction has locked. */
-    public void insert(List<NewDelivery> deliveries) {
-        pipeline.run(insertions(deliveries));
-    }
-
     /**
-     * Inserts newly sent messages, and checks in the same round trip that their queues have not changed.
-     *
-     * @param queues the queues that must be up to date, so that messages reach all current consumer groups
-     * @throws QueueChangedException if one of them is outdated; the transaction must then roll back
+     * Inserts deliveries. The caller must have locked their consumer groups, or must check afterwards that their queues
+     * have not changed.
      */
-    void insert(Collection<Queue> queues, List<NewDelivery> deliveries, List<Payload> payloads) {
-        pipeline.run(payloadInsertions(payloads), insertions(deliveries), active.versionChecks(queues));
+    public void insert(List<NewDelivery> deliveries) {
+        for (QueuePartition<NewDelivery> part : distribution.split(deliveries, NewDelivery::queueId)) {
+            List<NewDelivery> rows = part.rows();
+            part.insert(jdbc, INSERT, longs(rows, NewDelivery::queueId))
+                    .param("consumerGroupId", ints(rows, NewDelivery::consumerGroupId))
+                    .param("bucket", ints(rows, NewDelivery::bucket))
+                    .param("visibleAt", longs(rows, NewDelivery::visibleAt))
+                    .param("id", longs(rows, NewDelivery::id))
+                    .param("sentAt", longs(rows, NewDelivery::sentAt))
+                    .param("channel", texts(rows, NewDelivery::channel))
+                    .param("messageGroupHash", longs(rows, NewDelivery::messageGroupHash))
+                    .param("attributes", bytes(rows, NewDelivery::attributes))
+                    .param("body", bytes(rows, NewDelivery::body))
+                    .update();
+        }
     }
 
-    private List<BoundStatement> insertions(List<NewDelivery> deliveries) {
-        return distribution.split(deliveries, NewDelivery::queueId).stream()
-                .map(part -> part.bind(part.insert(INSERT))
-                        .param("queueIds", longs(part.rows(), NewDelivery::queueId))
-                        .param("consumerGroupId", ints(part.rows(), NewDelivery::consumerGroupId))
-                        .param("bucket", ints(part.rows(), NewDelivery::bucket))
-                        .param("visibleAt", longs(part.rows(), NewDelivery::visibleAt))
-                        .param("id", longs(part.rows(), NewDelivery::id))
-                        .param("sentAt", longs(part.rows(), NewDelivery::sentAt))
-                        .param("channel", texts(part.rows(), NewDelivery::channel))
-                        .param("messageGroupHash", longs(part.rows(), NewDelivery::messageGroupHash))
-                        .param("attributes", bytes(part.rows(), NewDelivery::attributes))
-                        .param("body", bytes(part.rows(), NewDelivery::body)))
-                .toList();
-    }
-
-    private List<BoundStatement> payloadInsertions(List<Payload> payloads) {
-        return distribution.split(payloads, Payload::queueId).stream()
-                .map(part -> part.bind(part.insert(INSERT_PAYLOADS))
-                        .param("queueIds", longs(part.rows(), Payload::queueId))
-                        .param("id", longs(part.rows(), Payload::id))
-                        .param("attributes", bytes(part.rows(), Payload::attributes))
-                        .param("body", bytes(part.rows(), Payload::body)))
-                .toList();
+    void insertPayloads(List<Payload> payloads) {
+        for (QueuePartition<Payload> part : distribution.split(payloads, Payload::queueId)) {
+            List<Payload> rows = part.rows();
+            part.insert(jdbc, INSERT_PAYLOADS, longs(rows, Payload::queueId))
+                    .param("id", longs(rows, Payload::id))
+                    .param("attributes", bytes(rows, Payload::attributes))
+                    .param("body", bytes(rows, Payload::body))
+                    .update();
+        }
     }
 
     /**
@@ -460,7 +438,8 @@ public class DeliveryRepository {
     /** Stores where deliveries are now, so that the receipts of earlier receives still find them. */
     public void recordMoved(Collection<DeliveryKey> keys) {
         for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
-            withKeys(part.insert(RECORD_MOVED), part).update();
+            withKeys(part.insert(jdbc, RECORD_MOVED, longs(part.rows(), DeliveryKey::queueId)), part.rows())
+                    .update();
         }
     }
 

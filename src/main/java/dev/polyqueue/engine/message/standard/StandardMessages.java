@@ -12,7 +12,7 @@ import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.Watermarks;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
-import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
@@ -30,18 +30,28 @@ import org.springframework.stereotype.Component;
 public class StandardMessages {
 
     private final DeliveryRepository deliveries;
+    private final ActiveConsumerGroupRepository active;
     private final FairQueues fairQueues;
     private final Watermarks watermarks;
     private final UniqueIds ids;
 
-    StandardMessages(DeliveryRepository deliveries, FairQueues fairQueues, Watermarks watermarks, UniqueIds ids) {
+    StandardMessages(
+            DeliveryRepository deliveries,
+            ActiveConsumerGroupRepository active,
+            FairQueues fairQueues,
+            Watermarks watermarks,
+            UniqueIds ids) {
         this.deliveries = deliveries;
+        this.active = active;
         this.fairQueues = fairQueues;
         this.watermarks = watermarks;
         this.ids = ids;
     }
 
-    /** @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated */
+    /**
+     * @param queues the queues that must be up to date, so that messages reach all current consumer groups
+     * @throws dev.polyqueue.engine.QueueChangedException if one of them is outdated; the transaction must then roll back
+     */
     public List<SentMessage> send(Collection<Queue> queues, List<RoutedMessage> messages, Times times) {
         List<NewDelivery> rows = new ArrayList<>(messages.size());
         List<Payload> payloads = new ArrayList<>();
@@ -50,28 +60,18 @@ public class StandardMessages {
             NewMessage message = routed.message();
             long id = ids.next();
             long now = times.of(routed.queue().account());
-            long visibleAt = now + message.delayMillis();
-            byte[] attributes = PackedAttributes.pack(message.attributes());
-            boolean shared = routed.recipients().size() > 1;
-            if (shared) {
-                payloads.add(new Payload(routed.queue().id(), id, attributes, message.body()));
+            if (routed.recipients().size() > 1) {
+                payloads.add(new Payload(
+                        routed.queue().id(), id, PackedAttributes.pack(message.attributes()), message.body()));
+                routed.recipients().forEach(group -> rows.add(NewDelivery.sharingPayload(routed, group, id, now)));
+            } else {
+                routed.recipients().forEach(group -> rows.add(NewDelivery.sent(routed, group, id, now)));
             }
-            for (ConsumerGroup consumerGroup : routed.recipients()) {
-                rows.add(new NewDelivery(
-                        routed.queue().id(),
-                        consumerGroup.id(),
-                        message.bucket(),
-                        visibleAt,
-                        id,
-                        now,
-                        message.channel() == null ? null : message.channel().name(),
-                        NewDelivery.messageGroupHash(message),
-                        shared ? null : attributes,
-                        shared ? null : message.body()));
-            }
-            sent.add(new SentMessage(id, 0, false, routed.recipients().isEmpty(), visibleAt));
+            sent.add(new SentMessage(id, 0, false, routed.recipients().isEmpty(), now + message.delayMillis()));
         }
-        deliveries.insert(queues, rows, payloads);
+        deliveries.insertPayloads(payloads);
+        deliveries.insert(rows);
+        active.requireCurrent(queues);
         return sent;
     }
 
@@ -132,8 +132,8 @@ public class StandardMessages {
 
     /** Stores and deletes a message that belongs to no queue. */
     public void probe() {
-        long id = ids.next();
-        deliveries.insert(List.of(new NewDelivery(0, 0, 0, 0, id, 0, null, 0, null, new byte[0])));
-        deliveries.delete(List.of(new DeliveryKey(0, 0, 0, 0, id, DeliveryKey.ANY_COUNT)));
+        NewDelivery probe = NewDelivery.probe(ids.next());
+        deliveries.insert(List.of(probe));
+        deliveries.delete(List.of(probe.key()));
     }
 }
