@@ -1,10 +1,9 @@
 package dev.polyqueue.platform.push;
 
+import dev.polyqueue.platform.http.IpNetwork;
 import dev.polyqueue.platform.settings.InvalidSettingException;
-import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,36 +17,38 @@ import java.util.stream.Stream;
  * @param privateNetworks whether this machine, the host of its container and private networks are allowed without
  *     being listed
  */
-record Destinations(List<String> names, List<Network> networks, boolean privateNetworks) {
+record Destinations(List<String> names, List<IpNetwork> networks, boolean privateNetworks) {
 
     private static final String ANY_HOST = "*";
     private static final String SUBDOMAINS = "*.";
+    private static final Pattern LOOKS_LIKE_ADDRESS =
+            Pattern.compile("([0-9]+(\\.[0-9]+){3}|\\[?[0-9a-f.]*:[0-9a-f:.]*\\]?)(/[0-9]{1,3})?");
 
     /** The names of a container's host. Under Podman and OrbStack, their addresses are not private. */
     private static final Set<String> CONTAINER_HOSTS = Set.of("host.docker.internal", "host.containers.internal");
 
     /** The only link-local address that is known to be a container's host. Most metadata services have one too. */
-    private static final Network PODMAN_HOST = Network.parse("169.254.1.2");
+    private static final IpNetwork PODMAN_HOST = IpNetwork.parse("169.254.1.2");
 
     /** The metadata services whose addresses are not link-local. */
-    private static final List<Network> METADATA_SERVICES = Stream.of(
+    private static final List<IpNetwork> METADATA_SERVICES = Stream.of(
                     "fd00:ec2::/32", // AWS
                     "fd20:ce::254", // Google Cloud
                     "fd00:c1::a9fe:a9fe", // OCI
                     "192.0.0.192", // Oracle's older cloud
                     "100.100.100.200", // Alibaba Cloud
                     "168.63.129.16") // Azure
-            .map(Network::parse)
+            .map(IpNetwork::parse)
             .toList();
 
     /** @throws InvalidSettingException if an entry is neither a host name nor a network */
     static Destinations of(List<String> hosts, boolean privateNetworks) {
         List<String> names = new ArrayList<>();
-        List<Network> networks = new ArrayList<>();
+        List<IpNetwork> networks = new ArrayList<>();
         for (String host : hosts) {
             String entry = host.strip().toLowerCase(Locale.ROOT);
-            if (Network.isAddress(entry)) {
-                networks.add(Network.parse(entry));
+            if (LOOKS_LIKE_ADDRESS.matcher(entry).matches()) {
+                networks.add(network(entry));
             } else if (entry.equals(ANY_HOST) || entry.matches("(\\*\\.)?[a-z0-9_-]+(\\.[a-z0-9_-]+)*\\.?")) {
                 names.add(entry);
             } else {
@@ -57,6 +58,15 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
             }
         }
         return new Destinations(names, networks, privateNetworks);
+    }
+
+    private static IpNetwork network(String entry) {
+        try {
+            return IpNetwork.parse(entry);
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidSettingException(
+                    "polyqueue.push.hosts contains an invalid address or network: \"" + entry + "\"", invalid);
+        }
     }
 
     /**
@@ -103,49 +113,5 @@ record Destinations(List<String> names, List<Network> networks, boolean privateN
         return address instanceof Inet6Address
                 ? (address.getAddress()[0] & 0xfe) == 0xfc
                 : address.isSiteLocalAddress();
-    }
-
-    /**
-     * An IP network: all addresses with a common prefix.
-     *
-     * @param bits the prefix length
-     */
-    record Network(InetAddress address, int bits) {
-
-        private static final Pattern ADDRESS =
-                Pattern.compile("([0-9]+(\\.[0-9]+){3}|\\[?[0-9a-f.]*:[0-9a-f:.]*\\]?)(/[0-9]{1,3})?");
-
-        /** Whether a text looks like an address or network rather than a host name. */
-        static boolean isAddress(String text) {
-            return ADDRESS.matcher(text).matches();
-        }
-
-        /** @throws InvalidSettingException if the address or the prefix length is invalid */
-        static Network parse(String text) {
-            int slash = text.indexOf('/');
-            try {
-                InetAddress address = InetAddress.getByName(slash < 0 ? text : text.substring(0, slash));
-                int maxBits = address.getAddress().length * Byte.SIZE;
-                int bits = slash < 0 ? maxBits : Integer.parseInt(text.substring(slash + 1));
-                if (bits <= maxBits) {
-                    return new Network(address, bits);
-                }
-            } catch (UnknownHostException notAnAddress) {
-                // reported below
-            }
-            throw new InvalidSettingException(
-                    "polyqueue.push.hosts contains an invalid address or network: \"" + text + "\"");
-        }
-
-        boolean contains(InetAddress other) {
-            byte[] bytes = address.getAddress();
-            byte[] otherBytes = other.getAddress();
-            return bytes.length == otherBytes.length
-                    && new BigInteger(1, bytes)
-                                    .xor(new BigInteger(1, otherBytes))
-                                    .shiftRight(bytes.length * Byte.SIZE - bits)
-                                    .signum()
-                            == 0;
-        }
     }
 }

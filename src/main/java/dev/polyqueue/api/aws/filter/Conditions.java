@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.filter;
 
 import dev.polyqueue.api.NearMiss;
+import dev.polyqueue.platform.http.IpNetwork;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.springframework.security.web.util.matcher.IpAddressMatcher;
 import software.amazon.event.ruler.JsonRuleCompiler;
 import tools.jackson.databind.JsonNode;
 
@@ -223,19 +223,13 @@ final class Conditions {
     }
 
     private static Predicate<String> network(String cidr) {
-        IpAddressMatcher network;
+        IpNetwork network;
         try {
-            network = new IpAddressMatcher(cidr);
+            network = IpNetwork.parse(cidr);
         } catch (IllegalArgumentException malformed) {
             throw malformedNetwork(cidr);
         }
-        return text -> {
-            try {
-                return ADDRESS.matcher(text).matches() && network.matches(text);
-            } catch (IllegalArgumentException noAddress) {
-                return false;
-            }
-        };
+        return text -> ADDRESS.matcher(text).matches() && network.contains(text);
     }
 
     private static InvalidPatternException malformedNetwork(String cidr) {

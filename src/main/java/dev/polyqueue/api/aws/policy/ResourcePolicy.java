@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.policy;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.platform.http.IpNetwork;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -17,7 +18,6 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.web.util.matcher.IpAddressMatcher;
 import org.springframework.util.StringUtils;
 
 /** A queue or topic policy, which allows or denies requests as in IAM. A malformed statement allows nothing. */
@@ -243,7 +243,7 @@ public final class ResourcePolicy {
                     case "stringequalsignorecase", "bool" -> actual.equalsIgnoreCase(value);
                     case "stringlike" -> matches(value, actual, false);
                     case "arnequals", "arnlike" -> matchesArn(value, actual);
-                    case "ipaddress" -> contains(value, actual);
+                    case "ipaddress" -> IpNetwork.parse(value).contains(actual);
                     default ->
                         comparison.startsWith("date")
                                 ? isOrdered(
@@ -283,11 +283,6 @@ public final class ResourcePolicy {
                 same = matches(wanted[i], parts[i], false);
             }
             return same;
-        }
-
-        /** @param network an address, or a network such as {@code 10.0.0.0/8} */
-        private static boolean contains(String network, String address) {
-            return new IpAddressMatcher(network).matches(address);
         }
     }
 }

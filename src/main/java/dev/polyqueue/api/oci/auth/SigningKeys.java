@@ -2,27 +2,27 @@ package dev.polyqueue.api.oci.auth;
 
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.security.keys.Key;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PublicKey;
-import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.converter.RsaKeyConverters;
 
 /** Reads the public keys whose signatures are accepted. */
 public final class SigningKeys {
 
     private static final String BEGIN = "-----BEGIN ";
-    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----[^-]*-----END \\1-----");
     private static final String EXPECTED_TYPE = "PUBLIC KEY";
     private static final String PKCS_1 = "RSA PUBLIC KEY";
 
@@ -109,14 +109,15 @@ public final class SigningKeys {
         if (!type.equals(EXPECTED_TYPE)) {
             throw new InvalidSettingException(name + " must be a " + EXPECTED_TYPE + ", but is a " + type);
         }
-        return decode(name, block.group(2));
+        return decode(name, block.group());
     }
 
-    private static PublicKey decode(String name, String base64) {
+    private static PublicKey decode(String name, String block) {
+        // The converter ignores white space only in a block that is on one line
+        byte[] line = block.replaceAll("[\\r\\n]", "").getBytes(StandardCharsets.US_ASCII);
         try {
-            byte[] encoded = Base64.getDecoder().decode(base64.replaceAll("\\s+", ""));
-            return KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(encoded));
-        } catch (IllegalArgumentException | GeneralSecurityException notAKey) {
+            return Objects.requireNonNull(RsaKeyConverters.x509().convert(new ByteArrayInputStream(line)));
+        } catch (IllegalArgumentException notAKey) {
             throw new InvalidSettingException(name + " is not an RSA public key", notAKey);
         }
     }

@@ -52,6 +52,8 @@ class SigningKeysTest {
     void pemMayBeOnOneLineAndHaveTextAroundIt() {
         assertThat(read(PEM.replace("\n", "\\n"))).isEqualTo(KEYS.getPublic());
         assertThat(read(PEM.replace("\n", "\r\n"))).isEqualTo(KEYS.getPublic());
+        assertThat(read(PEM.replace("\n", " "))).isEqualTo(KEYS.getPublic());
+        assertThat(read(PEM.indent(4))).isEqualTo(KEYS.getPublic());
         assertThat(read("A key\n" + PEM + "OCI_API_KEY\n")).isEqualTo(KEYS.getPublic());
     }
 
