@@ -66,7 +66,6 @@ final class GivenSettings {
                 refuseUnknown(name, () -> VARIABLE, "");
             } else if (RESEMBLES_OURS.matcher(name).find()
                     && known.get().stream().noneMatch(setting -> setting.matchesVariable(name))) {
-                refuseRenamed(name, () -> VARIABLE, "");
                 refuseNearMiss(name);
                 if (isOurs(name, '_')) {
                     warnings.add("Ignoring the environment variable " + name
@@ -99,17 +98,9 @@ final class GivenSettings {
         if (isOurs(name)) {
             ConfigurationPropertyName given = ConfigurationPropertyName.adapt(name, '.');
             if (known.get().stream().noneMatch(setting -> setting.matches(given))) {
-                refuseRenamed(name, origin, prefix);
                 throw unknown(prefix + name, origin.get(), prefix + nearest(name));
             }
         }
-    }
-
-    private static void refuseRenamed(String name, Supplier<String> origin, String prefix) {
-        RenamedSettings.currentName(name).ifPresent(current -> {
-            throw new InvalidSettingException("The setting " + prefix + name + " (" + origin.get()
-                    + ") has been renamed. Use " + prefix + current + " instead.");
-        });
     }
 
     private static InvalidSettingException unknown(String name, String origin, String nearest) {

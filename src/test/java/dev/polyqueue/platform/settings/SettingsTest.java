@@ -119,50 +119,6 @@ class SettingsTest {
                 .hasMessageContaining(message);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "POLYQUEUE_SQS_REGION, POLYQUEUE_AWS_REGION",
-        "POLYQUEUE_SQS_ONE_REGION, POLYQUEUE_AWS_ONE_REGION",
-        "POLYQUEUE_SQS_ONEREGION, POLYQUEUE_AWS_ONE_REGION",
-        "polyqueue_sqs_account, POLYQUEUE_AWS_ACCOUNT",
-        "POLYQUEUE_SQS_KEYS_0_ID, POLYQUEUE_AWS_KEYS_0_ID",
-        "POLYQUEUE_SQS_KEYS_12_SECRET, POLYQUEUE_AWS_KEYS_12_SECRET",
-        "POLYQUEUE_SQS_PUBLIC_BASE_URL, POLYQUEUE_AWS_PUBLIC_BASE_URL",
-        "POLYQUEUE_SQS_CORS_ORIGINS, POLYQUEUE_AWS_CORS_ORIGINS",
-        "POLYQUEUE_SQS_CORSORIGINS_1, POLYQUEUE_AWS_CORS_ORIGINS_1",
-        "POLYQUEUE_SQS_FORWARDED_HEADERS, POLYQUEUE_FORWARDED_HEADERS",
-        "POLYQUEUE_OCI_FORWARDED_HEADERS, POLYQUEUE_FORWARDED_HEADERS",
-        "POLYQUEUE_MNS_FORWARDED_HEADERS, POLYQUEUE_FORWARDED_HEADERS",
-        "polyqueue.sqs.cors-origins, polyqueue.aws.cors-origins", // Docker allows dots
-    })
-    void aRenamedVariableIsRefusedWithItsCurrentName(String former, String current) {
-        assertThatThrownBy(() -> SETTINGS.check(variables(Map.of(former, ""))))
-                .isInstanceOf(InvalidSettingException.class)
-                .hasMessage("The setting %s (environment variable) has been renamed. Use %s instead.", former, current);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "polyqueue.sqs.region, polyqueue.aws.region",
-        "polyqueue.sqs.oneRegion, polyqueue.aws.one-region",
-        "polyqueue.sqs.account, polyqueue.aws.account",
-        "polyqueue.sqs.keys[1].secret, polyqueue.aws.keys[1].secret",
-        "polyqueue.sqs.public_base_url, polyqueue.aws.public-base-url",
-        "polyqueue.sqs.cors-origins[0], polyqueue.aws.cors-origins[0]",
-        "polyqueue.sqs.forwarded-headers, polyqueue.forwarded-headers",
-        "polyqueue.oci.forwarded-headers, polyqueue.forwarded-headers",
-        "polyqueue.mns.forwarded-headers, polyqueue.forwarded-headers",
-    })
-    void aRenamedPropertyIsRefusedWithItsCurrentName(String former, String current) {
-        StandardEnvironment file = empty();
-        file.getPropertySources().addLast(new MapPropertySource("a file", Map.of(former, "x")));
-
-        assertThatThrownBy(() -> SETTINGS.check(file))
-                .hasMessage("The setting %s (a file) has been renamed. Use %s instead.", former, current);
-        assertThatThrownBy(() -> SETTINGS.check(arguments("--" + former + "=x")))
-                .hasMessage("The setting --%s (argument) has been renamed. Use --%s instead.", former, current);
-    }
-
     @Test
     void anUnknownSystemPropertyIsRefused() {
         StandardEnvironment environment = empty();
