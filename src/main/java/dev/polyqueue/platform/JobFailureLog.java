@@ -2,9 +2,7 @@ package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.transaction.Outage;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -18,31 +16,26 @@ import org.springframework.util.ErrorHandler;
 final class JobFailureLog implements ErrorHandler {
 
     private static final Logger log = LoggerFactory.getLogger(JobFailureLog.class);
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final LongSupplier nanoTime;
     private final BooleanSupplier stopping;
-    private final Map<Class<?>, Long> logged = new ConcurrentHashMap<>();
+    private final LogRateLimiter logLimiter;
 
     /**
      * @param nanoTime like {@link System#nanoTime}
      * @param stopping whether the server is shutting down, when failures are expected
      */
     JobFailureLog(LongSupplier nanoTime, BooleanSupplier stopping) {
-        this.nanoTime = nanoTime;
+        this.logLimiter = LogRateLimiter.oncePerMinute(nanoTime);
         this.stopping = stopping;
     }
 
     @Override
     public void handleError(Throwable failure) {
         Throwable cause = EngineException.causeOf(failure);
-        long now = nanoTime.getAsLong();
-        Long last = logged.get(cause.getClass());
         boolean expected = stopping.getAsBoolean() || cause instanceof EngineException || Outage.of(cause) != null;
-        if (expected || last != null && now - last < LOG_INTERVAL_NANOS) {
+        if (expected || !logLimiter.tryAcquire(cause.getClass())) {
             log.debug("A scheduled job failed", cause);
         } else {
-            logged.put(cause.getClass(), now);
             log.warn("A scheduled job failed and will run again soon", cause);
         }
     }

@@ -1,9 +1,7 @@
 package dev.polyqueue.api.aws;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.platform.AccountWarnings;
-import java.util.Collections;
-import java.util.Set;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import org.apache.commons.lang3.StringUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,17 +16,13 @@ public class Leniency {
 
     private static final Logger log = LoggerFactory.getLogger(Leniency.class);
 
-    private static final int MAX_WARNED = 1_000;
     private static final int MAX_MISTAKE_CHARS = 500;
 
     private record Warning(String account, String mistake) {}
 
     private final boolean lenient;
     private final AccountWarnings warnings;
-    private final Set<Warning> warned = Collections.newSetFromMap(Caffeine.newBuilder()
-            .maximumSize(MAX_WARNED)
-            .<Warning, Boolean>build()
-            .asMap());
+    private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
     Leniency(AwsSettings settings, AccountWarnings warnings) {
         this.lenient = settings.lenient();
@@ -48,7 +42,7 @@ public class Leniency {
                         : ". To accept that, as other emulators do, set polyqueue.aws.lenient"
                                 + " (POLYQUEUE_AWS_LENIENT=true)");
         warnings.add(caller.account(), warning);
-        if (warned.add(new Warning(caller.account(), text))) {
+        if (logLimiter.tryAcquire(new Warning(caller.account(), text))) {
             log.warn(warning);
         }
         return lenient;

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.dispatch;
 
-import java.util.concurrent.TimeUnit;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,19 +9,16 @@ import org.slf4j.LoggerFactory;
 final class RefusalLog {
 
     private static final Logger log = LoggerFactory.getLogger(RefusalLog.class);
-    private static final long INTERVAL = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_LENGTH = 300;
 
     private final String api;
-    private final LongSupplier nanoTime;
-    private long lastAt;
+    private final LogRateLimiter logLimiter;
     private int number;
 
     /** @param nanoTime like {@link System#nanoTime} */
     RefusalLog(String api, LongSupplier nanoTime) {
         this.api = api;
-        this.nanoTime = nanoTime;
-        this.lastAt = nanoTime.getAsLong() - INTERVAL;
+        this.logLimiter = LogRateLimiter.oncePerMinute(nanoTime);
     }
 
     /**
@@ -30,8 +27,7 @@ final class RefusalLog {
      */
     synchronized void refused(String action, String client, String reason) {
         number++;
-        long now = nanoTime.getAsLong();
-        if (now - lastAt >= INTERVAL) {
+        if (logLimiter.tryAcquire()) {
             String line = reason.lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", "?");
             log.warn(
                     "Refused a request from {} to {} (action {}): {}{}",
@@ -41,7 +37,6 @@ final class RefusalLog {
                     line.substring(0, Math.min(line.length(), MAX_LENGTH)),
                     number == 1 ? "" : " (and " + (number - 1) + " more since the last such line)");
             number = 0;
-            lastAt = now;
         }
     }
 }

@@ -1,8 +1,7 @@
 package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.transaction.Outage;
-import java.util.EnumMap;
-import java.util.Map;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,12 +20,11 @@ import org.springframework.scheduling.annotation.Scheduled;
 public final class DatabaseStatus {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseStatus.class);
-    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Consumer<Outage> trial;
     private final @Nullable DatabaseStatus workers;
     private final LongSupplier nanoTime;
-    private final Map<Outage, Long> warnings = new EnumMap<>(Outage.class);
+    private final LogRateLimiter logLimiter;
     private volatile @Nullable Outage outage;
     private volatile boolean started;
     private boolean warned;
@@ -42,6 +40,7 @@ public final class DatabaseStatus {
         this.workers = workers;
         this.trial = trial;
         this.nanoTime = nanoTime;
+        this.logLimiter = LogRateLimiter.oncePerMinute(nanoTime);
     }
 
     /** The current outage that affects all queues, or null if there is none. */
@@ -81,9 +80,7 @@ public final class DatabaseStatus {
             warned = false;
         }
         outage = kind;
-        Long last = warnings.get(kind);
-        if (started && (last == null || now - last >= WARNING_INTERVAL_NANOS)) {
-            warnings.put(kind, now);
+        if (started && logLimiter.tryAcquire(kind)) {
             warned = true;
             log.warn(kind.explanation(failure));
         }

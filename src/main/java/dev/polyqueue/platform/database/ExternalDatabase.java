@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.transaction.Outage;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,7 +26,7 @@ final class ExternalDatabase implements DatabaseSource {
     @Override
     public Database open() throws InterruptedException {
         long start = System.nanoTime();
-        long nextLog = start;
+        LogRateLimiter logLimiter = LogRateLimiter.oncePer(LOG_INTERVAL);
         while (true) {
             try {
                 database.connect().close();
@@ -37,13 +38,12 @@ final class ExternalDatabase implements DatabaseSource {
                     throw new DatabaseSetupException("The database " + database.display()
                             + " still cannot be reached after " + waited.toSeconds() + " s: " + reason(e));
                 }
-                if (System.nanoTime() - nextLog >= 0) {
+                if (logLimiter.tryAcquire()) {
                     log.info(
                             "Waiting for the database {} (up to {} s more): {}",
                             database.display(),
                             timeout.minus(waited).toSeconds(),
                             reason(e));
-                    nextLog = System.nanoTime() + LOG_INTERVAL.toNanos();
                 }
                 Thread.sleep(RETRY_PAUSE.toMillis());
             }

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.http;
 
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -42,18 +43,17 @@ final class ServerEndpoint extends NioEndpoint {
     private static final long MIN_IDLE = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long RETRY_MILLIS = 20;
-    private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
     private static final int BIND_ATTEMPTS = 5;
 
     private final List<ServerSocketChannel> additionalSockets = new CopyOnWriteArrayList<>();
     private final AtomicLong evicted = new AtomicLong();
+    private final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
     private List<Integer> additionalPorts = List.of();
     private volatile @Nullable Selector selector;
 
     // Only the acceptor uses these
     private final Queue<Candidate> candidates = new ArrayDeque<>();
     private long listedAt;
-    private long warnedAt = System.nanoTime() - WARNING_INTERVAL;
 
     /** Must be called before the connector starts. The ports must differ from its own and from each other. */
     void setAdditionalPorts(List<Integer> ports) {
@@ -144,8 +144,7 @@ final class ServerEndpoint extends NioEndpoint {
     /** The acceptor calls this before it waits for the next connection. */
     @Override
     protected void countUpOrAwaitConnection() throws InterruptedException {
-        if (isNearLimit() && System.nanoTime() - warnedAt >= WARNING_INTERVAL) {
-            warnedAt = System.nanoTime();
+        if (isNearLimit() && logLimiter.tryAcquire()) {
             log.warn(
                     "Connections are near their limit of {} on port {}, so idle ones are closed. Raise -Xmx, or let clients"
                             + " keep fewer open",

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.postgres;
 
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,8 @@ final class PostgresProcess {
     /** Waits until the server accepts connections. Recovery after a crash may take minutes. */
     void awaitReady() throws InterruptedException {
         long started = System.nanoTime();
-        long lastLogged = started;
+        LogRateLimiter logLimiter = LogRateLimiter.oncePer(Duration.ofSeconds(5));
+        logLimiter.tryAcquire(); // a normal start is not worth a line
         while (!ready()) {
             if (child.waitFor(5, TimeUnit.MILLISECONDS) && !ready()) {
                 throw ProgramFailure.exited(
@@ -73,11 +75,10 @@ final class PostgresProcess {
                         child.exitValue(),
                         lastError() + " (see " + cluster.log() + ")");
             }
-            if (System.nanoTime() - lastLogged > 5_000_000_000L) {
-                lastLogged = System.nanoTime();
+            if (logLimiter.tryAcquire()) {
                 log.info(
                         "Waiting for PostgreSQL to start ({} s so far). Recovery after a crash can take minutes",
-                        (lastLogged - started) / 1_000_000_000L);
+                        TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - started));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.postgres;
 
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -24,7 +25,6 @@ final class ServerThread extends Thread {
     private static final int PORTS_TO_TRY = 3;
     private static final Duration PREDECESSOR_TIMEOUT = Duration.ofSeconds(30);
     private static final long MAX_PAUSE_MILLIS = 5_000;
-    private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
     private final Programs programs;
     private final Cluster cluster;
@@ -110,7 +110,7 @@ final class ServerThread extends Thread {
     private @Nullable PostgresProcess restart(String hint) throws InterruptedException {
         log.error("PostgreSQL exited unexpectedly ({}). Restarting it on port {}", hint, port);
         long pause = 50;
-        long nextLog = System.nanoTime();
+        LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
         while (!isClosing()) {
             try {
                 PostgresProcess process = launch();
@@ -118,9 +118,8 @@ final class ServerThread extends Thread {
                 return process;
             } catch (EmbeddedPostgresException e) {
                 // at first, child processes of the crashed server may still hold its shared memory
-                if (pause > 1_000 && System.nanoTime() - nextLog >= 0) {
+                if (pause > 1_000 && logLimiter.tryAcquire()) {
                     log.error("Cannot restart PostgreSQL, retrying: {}", e.getMessage());
-                    nextLog = System.nanoTime() + LOG_INTERVAL.toNanos();
                 }
                 closing.await(pause, TimeUnit.MILLISECONDS);
                 pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);

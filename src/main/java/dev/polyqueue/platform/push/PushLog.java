@@ -4,6 +4,7 @@ import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,6 @@ import org.slf4j.LoggerFactory;
 public final class PushLog {
 
     private static final Logger log = LoggerFactory.getLogger(PushLog.class);
-    private static final long MIN_INTERVAL = TimeUnit.MINUTES.toNanos(1);
 
     /** Maximum number of subscriptions remembered. */
     private static final int MAX_ENTRIES = 10_000;
@@ -30,6 +30,7 @@ public final class PushLog {
     private final LongSupplier nanoTime;
     private final Executor delayedExecutor;
     private final AccountWarnings warnings;
+    private final LogRateLimiter logLimiter;
     private final Map<Long, State> bySubscription = new ConcurrentHashMap<>();
     private @Nullable Push latestDropped;
     private String latestDroppedId = "";
@@ -40,13 +41,8 @@ public final class PushLog {
     private static final class State {
         private boolean failing;
         private boolean reported;
-        private long reportedAt;
         private String reason = "";
         private long failedAt;
-
-        State(long reportedAt) {
-            this.reportedAt = reportedAt;
-        }
     }
 
     /**
@@ -57,6 +53,7 @@ public final class PushLog {
         this.nanoTime = nanoTime;
         this.delayedExecutor = delayedExecutor;
         this.warnings = warnings;
+        this.logLimiter = LogRateLimiter.oncePerMinute(nanoTime);
     }
 
     /** @param reason the cause of the failure, appended to the log message */
@@ -77,9 +74,8 @@ public final class PushLog {
         state.failing = true;
         state.reason = reason;
         state.failedAt = now;
-        if (!state.reported && now - state.reportedAt >= MIN_INTERVAL) {
+        if (!state.reported && logLimiter.tryAcquire(push.subscription().id())) {
             state.reported = true;
-            state.reportedAt = now;
             log.warn(warning);
         }
     }
@@ -145,11 +141,11 @@ public final class PushLog {
         if (bySubscription.size() >= MAX_ENTRIES && !bySubscription.containsKey(subscription)) {
             bySubscription
                     .values()
-                    .removeIf(known -> !known.failing || now - known.reportedAt >= TimeUnit.DAYS.toNanos(1));
+                    .removeIf(known -> !known.failing || now - known.failedAt >= TimeUnit.DAYS.toNanos(1));
             if (bySubscription.size() >= MAX_ENTRIES) {
                 return null;
             }
         }
-        return bySubscription.computeIfAbsent(subscription, id -> new State(now - MIN_INTERVAL));
+        return bySubscription.computeIfAbsent(subscription, id -> new State());
     }
 }

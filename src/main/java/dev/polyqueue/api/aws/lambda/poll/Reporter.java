@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
+import dev.polyqueue.platform.log.LogRateLimiter;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Delivery;
@@ -22,14 +23,13 @@ import org.slf4j.LoggerFactory;
 final class Reporter {
 
     private static final Logger log = LoggerFactory.getLogger(Reporter.class);
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Supplier<EventSourceMapping> mapping;
     private final List<MappingObserver> observers;
     private final AccountWarnings warnings;
     private final Clock clock;
     private final Set<String> mistakes = new HashSet<>();
-    private long nextLogAt = System.nanoTime();
+    private final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
     private volatile @Nullable MappingFailure latestFailure;
     private volatile @Nullable String notReached;
     private volatile boolean muted;
@@ -110,8 +110,7 @@ final class Reporter {
     private String remember(String consequence, String reason) {
         latestFailure = new MappingFailure(reason, clock.now(), false);
         String text = describe(mapping.get()) + " " + consequence + ": " + reason;
-        if (System.nanoTime() - nextLogAt >= 0) {
-            nextLogAt = System.nanoTime() + LOG_INTERVAL_NANOS;
+        if (logLimiter.tryAcquire()) {
             log.warn(text);
         }
         return text;

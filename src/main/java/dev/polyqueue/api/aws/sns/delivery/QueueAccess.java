@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.sns.delivery;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.api.aws.AwsKeys;
 import dev.polyqueue.api.aws.auth.SigningSecret;
 import dev.polyqueue.api.aws.policy.Requester;
@@ -13,10 +12,9 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import dev.polyqueue.security.keys.Keys;
-import java.util.Collections;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,17 +28,13 @@ class QueueAccess {
     private static final Logger log = LoggerFactory.getLogger(QueueAccess.class);
 
     private static final String PRINCIPAL = "sns.amazonaws.com";
-    private static final int MAX_WARNED = 10_000;
 
     private record Route(long subscriptionId, long queueId) {}
 
     private final Keys<?> keys;
     private final SnsSettings settings;
     private final AccountWarnings warnings;
-    private final Set<Route> warned = Collections.newSetFromMap(Caffeine.newBuilder()
-            .maximumSize(MAX_WARNED)
-            .<Route, Boolean>build()
-            .asMap());
+    private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
     QueueAccess(@Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys, SnsSettings settings, AccountWarnings warnings) {
         this.keys = keys;
@@ -56,11 +50,9 @@ class QueueAccess {
             return whyForbidden(push.topic(), queue);
         }
         Route route = new Route(push.subscription().id(), queue.id());
-        if (!warned.contains(route)) {
-            whyForbidden(push.topic(), queue)
-                    .filter(reason -> warned.add(route))
-                    .ifPresent(reason -> warn(push.topic(), reason));
-        }
+        whyForbidden(push.topic(), queue)
+                .filter(reason -> logLimiter.tryAcquire(route))
+                .ifPresent(reason -> warn(push.topic(), reason));
         return Optional.empty();
     }
 

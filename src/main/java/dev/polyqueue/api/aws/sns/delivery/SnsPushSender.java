@@ -31,16 +31,15 @@ import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import dev.polyqueue.platform.push.PushLog;
 import dev.polyqueue.platform.push.PushResult;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +55,6 @@ class SnsPushSender implements PushSender {
 
     /** The {@code SenderId} of messages in queues. */
     private static final String SENDER_ID = "AIDAPOLYQUEUESNS00000";
-
-    private static final int MAX_LOGGED_SUBSCRIPTIONS = 10_000;
 
     /** Lambda's limit on the event of an asynchronous invocation. */
     private static final int MAX_EVENT_BYTES = 1 << 20;
@@ -83,11 +80,7 @@ class SnsPushSender implements PushSender {
     private final LoadingCache<Topic, Map<Long, DeliveryPolicy>> policies =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(topic -> new ConcurrentHashMap<>());
 
-    /** The IDs of the subscriptions that have already been logged as getting no messages. */
-    private final Set<Long> loggedAsUndeliverable = Collections.newSetFromMap(Caffeine.newBuilder()
-            .maximumSize(MAX_LOGGED_SUBSCRIPTIONS)
-            .<Long, Boolean>build()
-            .asMap());
+    private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
     SnsPushSender(
             QueueAccess access,
@@ -236,7 +229,7 @@ class SnsPushSender implements PushSender {
         if (!attributes(push).protocol().isForPeople()) {
             warnings.add(push.topic().account(), warning);
         }
-        if (loggedAsUndeliverable.add(push.subscription().id())) {
+        if (logLimiter.tryAcquire(push.subscription().id())) {
             log.warn(warning);
         }
         return CompletableFuture.completedFuture(AttemptResult.discarded(reason));

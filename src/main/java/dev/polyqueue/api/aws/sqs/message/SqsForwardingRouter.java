@@ -7,6 +7,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,12 +29,9 @@ class SqsForwardingRouter {
 
     private static final Logger log = LoggerFactory.getLogger(Forwarding.class);
 
-    /** The maximum number of missing queues to warn about. */
-    private static final int MAX_REPORTED = 1_000;
-
     private final QueueService queues;
     private final AccountWarnings warnings;
-    private final Set<QueueKey> reported = ConcurrentHashMap.newKeySet();
+    private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
     SqsForwardingRouter(QueueService queues, AccountWarnings warnings) {
         this.queues = queues;
@@ -97,7 +94,7 @@ class SqsForwardingRouter {
             String warning = "There is no SQS queue %s, the %s target of %s: messages stay in %s until it is created"
                     .formatted(key.get().name(), forwarding.key(), name, name);
             warnings.add(queue.key().account(), warning);
-            if (reported.size() < MAX_REPORTED && reported.add(key.get())) {
+            if (logLimiter.tryAcquire(key.get())) {
                 log.warn(warning);
             }
         }

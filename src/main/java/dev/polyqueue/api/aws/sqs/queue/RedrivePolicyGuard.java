@@ -6,8 +6,8 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.engine.message.DeadLetterGuard;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -20,10 +20,9 @@ import org.springframework.stereotype.Component;
 class RedrivePolicyGuard implements DeadLetterGuard {
 
     private static final Logger log = LoggerFactory.getLogger(RedrivePolicyGuard.class);
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Owners owners;
-    private volatile long nextLogAt = System.nanoTime();
+    private final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
 
     RedrivePolicyGuard(Owners owners) {
         this.owners = owners;
@@ -38,8 +37,7 @@ class RedrivePolicyGuard implements DeadLetterGuard {
             owner.ifPresent(found -> SqsAccessControl.checkStillSends(found, target));
             return true;
         } catch (AwsException denied) {
-            if (System.nanoTime() - nextLogAt >= 0) {
-                nextLogAt = System.nanoTime() + LOG_INTERVAL_NANOS;
+            if (logLimiter.tryAcquire()) {
                 log.warn(
                         "The queue {} keeps its dead letters until the key that set its RedrivePolicy has the right"
                                 + " again, or another key sets it: {}",
