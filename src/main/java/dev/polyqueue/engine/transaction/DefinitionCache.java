@@ -1,0 +1,87 @@
+package dev.polyqueue.engine.transaction;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
+
+/**
+ * Caches things whose changes the {@link ChangeCounter} counts, such as queues and topics. Unlike a general-purpose
+ * cache, it stores a value only after the reading transaction has committed, and only if nothing was evicted meanwhile.
+ * Missing values are not cached.
+ */
+public final class DefinitionCache<K, V> {
+
+    private final BinaryOperator<V> newer;
+    private final Map<K, V> values = new ConcurrentHashMap<>();
+    private final AtomicLong evictions = new AtomicLong();
+    private volatile long lastChangeNumber = Long.MIN_VALUE;
+
+    /** @param newer chooses between the cached value and one that has just been read, in that order */
+    public DefinitionCache(BinaryOperator<V> newer) {
+        this.newer = newer;
+    }
+
+    public Optional<V> cached(K key) {
+        return Optional.ofNullable(values.get(key));
+    }
+
+    /** Reads a value, even if one is cached, and caches it. */
+    public Optional<V> load(K key, Supplier<Optional<V>> reader) {
+        long before = evictions.get();
+        Optional<V> found = reader.get();
+        found.ifPresent(value -> Transactions.afterCommit(() -> store(key, value, before)));
+        return found;
+    }
+
+    /** The check and the write are atomic, so that no other thread sees an outdated value. */
+    private void store(K key, V value, long expectedEvictions) {
+        values.compute(key, (same, old) -> {
+            if (evictions.get() != expectedEvictions) {
+                return old;
+            }
+            return old == null ? value : newer.apply(old, value);
+        });
+    }
+
+    public void evict(K key) {
+        evictions.incrementAndGet();
+        values.remove(key);
+    }
+
+    /** Evicts an outdated value, unless another has already replaced it. */
+    public void evict(K key, V outdated) {
+        evictions.incrementAndGet();
+        values.remove(key, outdated);
+    }
+
+    public void clear() {
+        evictions.incrementAndGet();
+        values.clear();
+    }
+
+    /**
+     * Clears the cache if the number differs from that of the last call, and returns whether it did.
+     *
+     * @param changeNumber from {@link ChangeCounter#read}
+     */
+    public boolean clearIfChanged(long changeNumber) {
+        if (changeNumber == lastChangeNumber) {
+            return false;
+        }
+        lastChangeNumber = changeNumber;
+        clear();
+        return true;
+    }
+
+    /** How often anything was evicted or the cache was cleared. */
+    public long evictions() {
+        return evictions.get();
+    }
+
+    public boolean isEmpty() {
+        return values.isEmpty();
+    }
+}
