@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -84,16 +85,20 @@ public record QueueAttributes(
     /** Returns a queue definition with these attributes changed. */
     public QueueDefinition applyTo(QueueDefinition before) {
         QueueSettings settings = before.settings();
-        QueueDefinition after = before.withSettings(new QueueSettings(
-                seconds(delaySeconds, settings.delay()),
-                seconds(visibilityTimeout, settings.visibilityTimeout()),
-                seconds(messageRetentionPeriod, settings.retention()),
-                seconds(pollingWaitSeconds, settings.receiveWait()),
-                maximumMessageSize == null ? settings.maximumMessageSize() : maximumMessageSize,
-                settings.redrive(),
-                settings.deduplicationScope(),
-                settings.bucketing()));
-        return loggingEnabled == null ? after : after.withAttributes(Map.of(LOGGING, XmlBinder.text(loggingEnabled)));
+        Map<String, String> attributes = new HashMap<>(before.attributes());
+        if (loggingEnabled != null) {
+            attributes.put(LOGGING, XmlBinder.text(loggingEnabled));
+        }
+        return before.withAttributes(attributes)
+                .withSettings(new QueueSettings(
+                        seconds(delaySeconds, settings.delay()),
+                        seconds(visibilityTimeout, settings.visibilityTimeout()),
+                        seconds(messageRetentionPeriod, settings.retention()),
+                        seconds(pollingWaitSeconds, settings.receiveWait()),
+                        maximumMessageSize == null ? settings.maximumMessageSize() : maximumMessageSize,
+                        settings.redrive(),
+                        settings.deduplicationScope(),
+                        settings.bucketing()));
     }
 
     private static Duration seconds(@Nullable Integer seconds, Duration defaultValue) {

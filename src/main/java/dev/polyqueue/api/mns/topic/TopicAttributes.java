@@ -6,6 +6,7 @@ import dev.polyqueue.api.mns.xml.XmlRoot;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +43,14 @@ public record TopicAttributes(
 
     /** Returns a topic definition with these attributes changed. */
     public TopicDefinition applyTo(TopicDefinition before) {
+        Map<String, String> attributes = new HashMap<>(before.attributes());
+        if (loggingEnabled != null) {
+            attributes.put(LOGGING, XmlBinder.text(loggingEnabled));
+        }
         return new TopicDefinition(
                 maximumMessageSize == null ? before.maximumMessageSize() : maximumMessageSize,
                 before.retention(),
-                loggingEnabled == null ? before.attributes() : Map.of(LOGGING, XmlBinder.text(loggingEnabled)),
+                attributes,
                 before.tags(),
                 null);
     }

@@ -1,15 +1,12 @@
 package dev.polyqueue.api.aws.sns.subscription;
 
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.AUTHENTICATED;
-import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.DELIVERY_POLICY;
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.FILTER_POLICY;
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.FILTER_POLICY_SCOPE;
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.OWNER;
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.PRINCIPAL;
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.PROTOCOL;
 import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.RAW;
-import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.REDRIVE_POLICY;
-import static dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes.ROLE_ARN;
 
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sns.Page;
@@ -41,8 +38,8 @@ import org.springframework.stereotype.Service;
 @Service
 class SnsSubscriptionQueryService {
 
-    private static final Set<String> RETURNED_AS_STORED =
-            Set.of(PROTOCOL, OWNER, PRINCIPAL, FILTER_POLICY, REDRIVE_POLICY, DELIVERY_POLICY, ROLE_ARN);
+    /** The stored attributes that clients can read but not set. Others, such as the token, are secret. */
+    private static final Set<String> READ_ONLY = Set.of(PROTOCOL, OWNER, PRINCIPAL);
 
     private final SnsSubscriptionFinder finder;
     private final SnsTopicFinder topicFinder;
@@ -62,7 +59,7 @@ class SnsSubscriptionQueryService {
 
         SubscriptionAttributes attributes = SubscriptionAttributes.of(subscription);
         Map<String, String> result = new TreeMap<>(attributes.stored());
-        result.keySet().retainAll(RETURNED_AS_STORED);
+        result.keySet().removeIf(name -> !SubscriptionRules.SETTABLE.contains(name) && !READ_ONLY.contains(name));
         result.put("SubscriptionArn", SubscriptionArn.of(topic.key(), arn.id()).toString());
         result.put("TopicArn", TopicArn.of(topic.key()).toString());
         result.put("Endpoint", endpointOf(subscription));
@@ -71,6 +68,8 @@ class SnsSubscriptionQueryService {
         result.put(RAW, Boolean.toString(attributes.raw()));
         if (result.containsKey(FILTER_POLICY)) {
             result.put(FILTER_POLICY_SCOPE, attributes.filterScope().wireName());
+        } else {
+            result.remove(FILTER_POLICY_SCOPE);
         }
         if (attributes.protocol().isHttp()) {
             result.put(

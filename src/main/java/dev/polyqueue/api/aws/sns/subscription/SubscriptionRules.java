@@ -55,6 +55,11 @@ import tools.jackson.databind.JsonNode;
 public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
 
     private static final String REPLAY_POLICY = "ReplayPolicy";
+
+    /** The attributes that clients can set, and therefore read. */
+    static final Set<String> SETTABLE =
+            Set.of(RAW, FILTER_POLICY, FILTER_POLICY_SCOPE, REDRIVE_POLICY, DELIVERY_POLICY, ROLE_ARN, REPLAY_POLICY);
+
     private static final Set<String> JSON_ATTRIBUTES = Set.of(FILTER_POLICY, REDRIVE_POLICY);
     private static final int MAX_CHARS = 4_096;
     private static final Pattern MAIL_ADDRESS = Pattern.compile("[^\\p{Cntrl} @]+@[^\\p{Cntrl} @]+");
@@ -217,6 +222,9 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
 
     /** The value to store; null for the default. */
     private static @Nullable String normalize(String name, String value) {
+        if (!SETTABLE.contains(name)) {
+            throw SnsError.invalidAttribute("AttributeName");
+        }
         return switch (name) {
             case RAW -> {
                 if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
@@ -239,7 +247,7 @@ public record SubscriptionRules(TopicAttributes topic, boolean oneRegion) {
                 }
                 yield null;
             }
-            default -> throw SnsError.invalidAttribute("AttributeName");
+            default -> throw new IllegalStateException("No rule checks the attribute " + name);
         };
     }
 

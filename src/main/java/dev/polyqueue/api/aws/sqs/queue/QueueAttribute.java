@@ -18,51 +18,75 @@ import org.jspecify.annotations.Nullable;
 /**
  * The attributes of a queue, in the order of the table in contract section 3.1. A queue always has the attributes with
  * a default value; the others are shown only while they are set.
- *
- * <p>A constant with a rule makes requests and queue files accept the attribute. Its value is stored only if
- * {@link QueueAttributes} also lists it in {@code ECHOED} or converts it to a setting.
  */
 public enum QueueAttribute {
-    DELAY_SECONDS("DelaySeconds", Rule.seconds(0, 900), "0"),
-    MAXIMUM_MESSAGE_SIZE("MaximumMessageSize", Rule.number("a whole number", 1024, 1_048_576), "1048576"),
-    MESSAGE_RETENTION_PERIOD("MessageRetentionPeriod", Rule.seconds(60, 1_209_600), "345600"),
-    RECEIVE_MESSAGE_WAIT_TIME_SECONDS("ReceiveMessageWaitTimeSeconds", Rule.seconds(0, 20), "0"),
-    VISIBILITY_TIMEOUT("VisibilityTimeout", Rule.seconds(0, 43_200), "30"),
-    POLICY("Policy", Rule.unchanged(Policy::check), null),
+    DELAY_SECONDS("DelaySeconds", Storage.SETTINGS, Rule.seconds(0, 900), "0"),
+    MAXIMUM_MESSAGE_SIZE(
+            "MaximumMessageSize", Storage.SETTINGS, Rule.number("a whole number", 1024, 1_048_576), "1048576"),
+    MESSAGE_RETENTION_PERIOD("MessageRetentionPeriod", Storage.SETTINGS, Rule.seconds(60, 1_209_600), "345600"),
+    RECEIVE_MESSAGE_WAIT_TIME_SECONDS("ReceiveMessageWaitTimeSeconds", Storage.SETTINGS, Rule.seconds(0, 20), "0"),
+    VISIBILITY_TIMEOUT("VisibilityTimeout", Storage.SETTINGS, Rule.seconds(0, 43_200), "30"),
+    POLICY("Policy", Storage.ATTRIBUTES, Rule.unchanged(Policy::check), null),
     REDRIVE_POLICY(
             "RedrivePolicy",
+            Storage.SETTINGS,
             new Rule(
                     "",
                     value -> value.isEmpty() ? "" : RedrivePolicy.parse(value).text()),
             null),
-    REDRIVE_ALLOW_POLICY("RedriveAllowPolicy", Rule.unchanged(RedriveAllowPolicy::parse), null),
+    REDRIVE_ALLOW_POLICY("RedriveAllowPolicy", Storage.ATTRIBUTES, Rule.unchanged(RedriveAllowPolicy::parse), null),
     KMS_MASTER_KEY_ID(
-            "KmsMasterKeyId", new Rule("", value -> value.length() <= Limits.MAX_ARN_CHARS ? value : null), null),
-    KMS_DATA_KEY_REUSE_PERIOD_SECONDS("KmsDataKeyReusePeriodSeconds", Rule.seconds(60, 86_400), null),
-    SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", Rule.flag(), "true"),
+            "KmsMasterKeyId",
+            Storage.ATTRIBUTES,
+            new Rule("", value -> value.length() <= Limits.MAX_ARN_CHARS ? value : null),
+            null),
+    KMS_DATA_KEY_REUSE_PERIOD_SECONDS(
+            "KmsDataKeyReusePeriodSeconds", Storage.ATTRIBUTES, Rule.seconds(60, 86_400), null),
+    SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", Storage.ATTRIBUTES, Rule.flag(), "true"),
 
-    FIFO_QUEUE("FifoQueue", Rule.flag(), null),
-    CONTENT_BASED_DEDUPLICATION("ContentBasedDeduplication", Rule.flag(), "false"),
-    DEDUPLICATION_SCOPE("DeduplicationScope", Rule.oneOf("queue", "messageGroup"), "queue"),
-    FIFO_THROUGHPUT_LIMIT("FifoThroughputLimit", Rule.oneOf("perQueue", "perMessageGroupId"), "perQueue"),
+    FIFO_QUEUE("FifoQueue", Storage.KIND, Rule.flag(), null),
+    CONTENT_BASED_DEDUPLICATION("ContentBasedDeduplication", Storage.ATTRIBUTES, Rule.flag(), "false"),
+    /** The engine's settings keep the value that the queue was created with (contract section 5.10). */
+    DEDUPLICATION_SCOPE("DeduplicationScope", Storage.ATTRIBUTES, Rule.oneOf("queue", "messageGroup"), "queue"),
+    FIFO_THROUGHPUT_LIMIT(
+            "FifoThroughputLimit", Storage.ATTRIBUTES, Rule.oneOf("perQueue", "perMessageGroupId"), "perQueue"),
 
     // set by the service only
-    QUEUE_ARN("QueueArn", null, null),
-    CREATED_TIMESTAMP("CreatedTimestamp", null, null),
-    LAST_MODIFIED_TIMESTAMP("LastModifiedTimestamp", null, null),
-    APPROXIMATE_NUMBER_OF_MESSAGES("ApproximateNumberOfMessages", null, null),
-    APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE("ApproximateNumberOfMessagesNotVisible", null, null),
-    APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED("ApproximateNumberOfMessagesDelayed", null, null);
+    QUEUE_ARN("QueueArn"),
+    CREATED_TIMESTAMP("CreatedTimestamp"),
+    LAST_MODIFIED_TIMESTAMP("LastModifiedTimestamp"),
+    APPROXIMATE_NUMBER_OF_MESSAGES("ApproximateNumberOfMessages"),
+    APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE("ApproximateNumberOfMessagesNotVisible"),
+    APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED("ApproximateNumberOfMessagesDelayed");
+
+    /** Where a queue keeps an attribute's value. */
+    enum Storage {
+        /** In the queue's attribute map, under its wire name. This needs no further code. */
+        ATTRIBUTES,
+        /** In the settings that the engine acts on. {@link QueueAttributes} converts it in both directions. */
+        SETTINGS,
+        /** As the queue's kind, which never changes. */
+        KIND,
+        /** Nowhere: it is read-only, and {@link SqsQueueService} computes it. */
+        COMPUTED
+    }
 
     private static final Map<String, QueueAttribute> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toMap(QueueAttribute::wireName, Function.identity()));
 
     private final String wireName;
+    private final Storage storage;
     private final @Nullable Rule rule;
     private final @Nullable String defaultValue;
 
-    QueueAttribute(String wireName, @Nullable Rule rule, @Nullable String defaultValue) {
+    /** A read-only attribute. */
+    QueueAttribute(String wireName) {
+        this(wireName, Storage.COMPUTED, null, null);
+    }
+
+    QueueAttribute(String wireName, Storage storage, @Nullable Rule rule, @Nullable String defaultValue) {
         this.wireName = wireName;
+        this.storage = storage;
         this.rule = rule;
         this.defaultValue = defaultValue;
     }
@@ -97,6 +121,13 @@ public enum QueueAttribute {
 
     public String wireName() {
         return wireName;
+    }
+
+    /** The attributes that are kept in the given place. */
+    static List<QueueAttribute> storedIn(Storage storage) {
+        return Arrays.stream(values())
+                .filter(attribute -> attribute.storage == storage)
+                .toList();
     }
 
     /** The default value, or null if there is none. */

@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
-import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.CONTENT_BASED_DEDUPLICATION;
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.DEDUPLICATION_SCOPE;
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.DELAY_SECONDS;
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.FIFO_QUEUE;
@@ -19,6 +18,7 @@ import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.VISIBILITY_TIMEOUT;
 import dev.polyqueue.api.aws.Owners;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.SqsError;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttribute.Storage;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -29,7 +29,6 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -40,21 +39,6 @@ import org.jspecify.annotations.Nullable;
  * that the engine acts on become settings; the others are stored under their own names.
  */
 public final class QueueAttributes {
-
-    /**
-     * Attributes that are stored and returned unchanged. An attribute that is neither listed here nor converted in
-     * {@link #settings} is accepted and then lost. Of this list, the engine uses only the deduplication scope, and only
-     * the value with which the queue was created (contract section 5.10).
-     */
-    private static final List<QueueAttribute> ECHOED = List.of(
-            POLICY,
-            REDRIVE_ALLOW_POLICY,
-            KMS_MASTER_KEY_ID,
-            KMS_DATA_KEY_REUSE_PERIOD_SECONDS,
-            SQS_MANAGED_SSE_ENABLED,
-            CONTENT_BASED_DEDUPLICATION,
-            DEDUPLICATION_SCOPE,
-            FIFO_THROUGHPUT_LIMIT);
 
     private static final String MESSAGE_GROUP_SCOPE = "messageGroup";
     private static final String DEFAULT_KEY_REUSE_SECONDS = "300";
@@ -114,7 +98,7 @@ public final class QueueAttributes {
         if (queue.isFifo()) {
             values.put(FIFO_QUEUE, "true");
         }
-        for (QueueAttribute attribute : ECHOED) {
+        for (QueueAttribute attribute : QueueAttribute.storedIn(Storage.ATTRIBUTES)) {
             String value = definition.attributes().getOrDefault(attribute.wireName(), attribute.defaultValue());
             if (value != null && (queue.isFifo() || !attribute.fifoOnly())) {
                 values.put(attribute, value);
@@ -205,14 +189,14 @@ public final class QueueAttributes {
     }
 
     private static QueueDefinition definition(Map<QueueAttribute, String> values, Map<String, String> tags) {
-        Map<String, String> echoed = new HashMap<>();
-        for (QueueAttribute attribute : ECHOED) {
+        Map<String, String> attributes = new HashMap<>();
+        for (QueueAttribute attribute : QueueAttribute.storedIn(Storage.ATTRIBUTES)) {
             String value = values.get(attribute);
             if (value != null) {
-                echoed.put(attribute.wireName(), value);
+                attributes.put(attribute.wireName(), value);
             }
         }
-        return new QueueDefinition(settings(values), echoed, tags);
+        return new QueueDefinition(settings(values), attributes, tags);
     }
 
     private static QueueSettings settings(Map<QueueAttribute, String> values) {

@@ -1,12 +1,6 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
-import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.APPROXIMATE_NUMBER_OF_MESSAGES;
-import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED;
-import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE;
-import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.CREATED_TIMESTAMP;
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.FIFO_QUEUE;
-import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.LAST_MODIFIED_TIMESTAMP;
-import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.QUEUE_ARN;
 
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.Leniency;
@@ -16,6 +10,7 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
 import dev.polyqueue.api.aws.sqs.UrlStyle;
+import dev.polyqueue.api.aws.sqs.queue.QueueAttribute.Storage;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Provider;
@@ -265,17 +260,25 @@ public class SqsQueueService implements ServerState {
                 : CompletableFuture.completedFuture(MessageCounts.NONE);
         return counts.thenApply(found -> {
             Map<QueueAttribute, String> values = QueueAttributes.of(queue);
-            values.put(QUEUE_ARN, QueueArn.of(queue.key()).toString());
-            values.put(CREATED_TIMESTAMP, Long.toString(queue.createdAt() / 1000));
-            values.put(LAST_MODIFIED_TIMESTAMP, Long.toString(queue.modifiedAt() / 1000));
-            values.put(APPROXIMATE_NUMBER_OF_MESSAGES, Long.toString(found.visible()));
-            values.put(APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE, Long.toString(found.inFlight()));
-            values.put(APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED, Long.toString(found.delayed()));
+            QueueAttribute.storedIn(Storage.COMPUTED)
+                    .forEach(attribute -> values.put(attribute, compute(attribute, queue, found)));
             values.keySet().retainAll(wanted);
             Map<String, String> shown = new LinkedHashMap<>();
             values.forEach((attribute, value) -> shown.put(attribute.wireName(), value));
             return shown;
         });
+    }
+
+    private static String compute(QueueAttribute attribute, Queue queue, MessageCounts counts) {
+        return switch (attribute) {
+            case QUEUE_ARN -> QueueArn.of(queue.key()).toString();
+            case CREATED_TIMESTAMP -> Long.toString(queue.createdAt() / 1000);
+            case LAST_MODIFIED_TIMESTAMP -> Long.toString(queue.modifiedAt() / 1000);
+            case APPROXIMATE_NUMBER_OF_MESSAGES -> Long.toString(counts.visible());
+            case APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE -> Long.toString(counts.inFlight());
+            case APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED -> Long.toString(counts.delayed());
+            default -> throw new IllegalStateException("No code computes the attribute " + attribute.wireName());
+        };
     }
 
     void setAttributes(SetQueueAttributesRequest request, AwsCaller caller) {
