@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
-import dev.polyqueue.api.aws.lambda.invoke.Permits.Permit;
+import dev.polyqueue.api.aws.lambda.invoke.KeyedSemaphore.Permit;
 import dev.polyqueue.engine.message.MemoryBudget;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,7 +18,7 @@ final class AnswerMemory {
 
     private static final String ALL_URLS = "";
 
-    private final Permits permits = new Permits();
+    private final KeyedSemaphore permits = new KeyedSemaphore();
     private final int turns;
 
     AnswerMemory(MemoryBudget budget) {

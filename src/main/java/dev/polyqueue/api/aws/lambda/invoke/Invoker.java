@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
 import dev.polyqueue.api.aws.lambda.Endpoint;
-import dev.polyqueue.api.aws.lambda.invoke.Permits.Permit;
+import dev.polyqueue.api.aws.lambda.invoke.KeyedSemaphore.Permit;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.platform.push.HttpAddress;
@@ -24,7 +24,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 
-/** Invokes functions, within the limit of each URL (contract section 2). No thread waits for a place or an answer. */
+/** Invokes functions, within the limit of each URL (contract section 2). No thread waits for a permit or an answer. */
 @Component
 @EnableConfigurationProperties(InvokeSettings.class)
 public class Invoker implements ServerState {
@@ -36,7 +36,7 @@ public class Invoker implements ServerState {
     private final InvokeSettings settings;
     private final AnswerMemory memory;
     private final InvocationMetrics metrics;
-    private final Permits places = new Permits();
+    private final KeyedSemaphore semaphore = new KeyedSemaphore();
     private final Set<Invocation> running = ConcurrentHashMap.newKeySet();
 
     /**
@@ -53,26 +53,26 @@ public class Invoker implements ServerState {
     }
 
     /**
-     * Waits for a place at the endpoint's URL, first come, first served. The future completes on a thread that must not
-     * block, and never exceptionally. Cancelling it withdraws the request; if that fails, the place must be closed.
+     * Waits for a permit for the endpoint's URL, first come, first served. The future completes on a thread that must not
+     * block, and never exceptionally. Cancelling it withdraws the request; if that fails, the permit must be closed.
      */
-    public CompletableFuture<Place> awaitPlace(Endpoint endpoint) {
+    public CompletableFuture<InvocationPermit> awaitPermit(Endpoint endpoint) {
         HttpAddress to = address(endpoint.url().toString());
-        Permit permit = places.request(endpoint.url().toString(), endpoint.concurrency());
-        CompletableFuture<Place> place = new CompletableFuture<>();
-        var unused = place.whenComplete((granted, cancellation) -> {
+        Permit permit = semaphore.request(endpoint.url().toString(), endpoint.concurrency());
+        CompletableFuture<InvocationPermit> result = new CompletableFuture<>();
+        var unused = result.whenComplete((granted, cancellation) -> {
             if (cancellation != null) {
                 permit.close();
             }
         });
         var unusedGrant = permit.granted()
-                .thenRun(() -> place.complete(
-                        new Place(permit, (messageId, event) -> invoke(endpoint, to, permit, messageId, event))));
-        return place;
+                .thenRun(() -> result.complete(new InvocationPermit(
+                        permit, (messageId, event) -> invoke(endpoint, to, permit, messageId, event))));
+        return result;
     }
 
     private CompletableFuture<Outcome> invoke(
-            Endpoint endpoint, HttpAddress to, Permit place, String messageId, Supplier<byte[]> event) {
+            Endpoint endpoint, HttpAddress to, Permit permit, String messageId, Supplier<byte[]> event) {
         CompletableFuture<Boolean> bodyFreed = new CompletableFuture<>();
         PushExchange exchange = new PushExchange(
                 AnswerMemory.MAX_ANSWER_BYTES,
@@ -90,7 +90,7 @@ public class Invoker implements ServerState {
                 rememberAnswer(url);
             }
             running.remove(invocation);
-            place.close();
+            permit.close();
             invocation.outcome().complete(outcome);
         });
         CompletableFuture<Outcome> recorded = metrics.record(endpoint.function(), invocation.outcome());
@@ -100,7 +100,7 @@ public class Invoker implements ServerState {
 
     /**
      * Posts {@code {}} with the invocation type {@code DryRun}, to which an endpoint answers 204 without running the
-     * function. It takes no place, so it must not be sent to the Runtime Interface Emulator, which ignores the type.
+     * function. It takes no permit, so it must not be sent to the Runtime Interface Emulator, which ignores the type.
      *
      * @param url a URL that {@link HttpAddress#of} accepts
      * @return why the endpoint did not answer so; empty if it did. Completes within twice the time to connect
@@ -143,7 +143,7 @@ public class Invoker implements ServerState {
         }
     }
 
-    /** Frees the places that invocations of these accounts hold beyond their timeouts, now or once those pass. */
+    /** Releases the permits that invocations of these accounts hold beyond their timeouts, now or once those pass. */
     public void reset(Collection<String> accounts) {
         running.stream()
                 .filter(invocation -> accounts.contains(invocation.account()))

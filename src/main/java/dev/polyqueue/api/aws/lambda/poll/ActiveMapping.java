@@ -13,6 +13,6 @@ public record ActiveMapping(
 
     /** Names it at the start of a sentence. */
     public String describe() {
-        return Reporter.describe(mapping);
+        return MappingReporter.describe(mapping);
     }
 }

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one mapping on this server (contract section 4). Whatever it waits for, such as messages, a place, an outcome or
+ * Runs one mapping on this server (contract section 4). Whatever it waits for, such as messages, a permit, an outcome or
  * a time, only {@linkplain #wake wakes} it. All decisions are then made in {@link #step}, one step at a time.
  */
 final class Poller {
@@ -71,12 +71,12 @@ final class Poller {
     private final Clock clock;
     private final Alarms.Alarm alarm;
     private final Alarms.Alarm realAlarm;
-    private final Reporter reporter;
-    private final Intake intake;
-    private final Leases leases;
-    private final Settler settler;
+    private final MappingReporter reporter;
+    private final BatchReader reader;
+    private final LeaseKeeper leases;
+    private final OutcomeHandler outcomeHandler;
     private final NextBatch next = new NextBatch();
-    private final List<Batch> batches = new ArrayList<>();
+    private final List<EventBatch> batches = new ArrayList<>();
     private final AtomicBoolean woken = new AtomicBoolean();
 
     /** The mapping as it is stored. The next step adopts it. */
@@ -110,19 +110,19 @@ final class Poller {
         this.clock = services.clocks().of(trigger.account());
         this.alarm = services.alarms().create(clock, this::wake);
         this.realAlarm = services.alarms().create(services.clocks().service(), this::wake);
-        this.reporter = new Reporter(() -> latest.mapping(), services.observers(), services.warnings(), clock);
-        this.intake = new Intake(services.messages(), services.receipts(), services.memory(), this::wake);
+        this.reporter = new MappingReporter(() -> latest.mapping(), services.observers(), services.warnings(), clock);
+        this.reader = new BatchReader(services.messages(), services.receipts(), services.memory(), this::wake);
         Executor afterPause =
                 CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, services.executor());
-        this.leases = new Leases(services.messages(), clock, afterPause, this::wake);
-        this.settler = new Settler(leases, next, reporter);
+        this.leases = new LeaseKeeper(services.messages(), clock, afterPause, this::wake);
+        this.outcomeHandler = new OutcomeHandler(leases, next, reporter);
     }
 
     Trigger trigger() {
         return latest;
     }
 
-    Reporter reporter() {
+    MappingReporter reporter() {
         return reporter;
     }
 
@@ -167,7 +167,7 @@ final class Poller {
         } catch (StoreUnavailableException unavailable) {
             pause();
         } catch (RuntimeException bug) {
-            log.error("{} has failed", Reporter.describe(trigger.mapping()), bug);
+            log.error("{} has failed", MappingReporter.describe(trigger.mapping()), bug);
             pause();
         }
         if (isPaused()) {
@@ -181,7 +181,7 @@ final class Poller {
             filter = MessageFilter.compile(current.definition().filters());
         }
         if (!current.endpoint().equals(trigger.endpoint())) {
-            batches.forEach(Batch::giveUpPlace);
+            batches.forEach(EventBatch::giveUpPermit);
         }
         trigger = current;
         filter.defect().ifPresent(defect -> reporter.mistake("does not poll until its filter is replaced: " + defect));
@@ -202,18 +202,18 @@ final class Poller {
         }
     }
 
-    private void takeResult(Batch batch) {
+    private void takeResult(EventBatch batch) {
         batch.takeResult().ifPresent(result -> {
             progress++;
             reporter.invoked(result, batch.messages().size());
             batches.remove(batch);
             if (result.hasReachedFunction()) {
-                settler.settle(batch.messages(), result, definition());
-                batches.forEach(Batch::functionIsUp);
+                outcomeHandler.settle(batch.messages(), result, definition());
+                batches.forEach(EventBatch::functionIsUp);
             } else {
                 batches.add(batch); // at the end, so that suspect batches take turns
                 if (batch.isSuspect()) {
-                    settler.releaseFollowers(batch.messages());
+                    outcomeHandler.releaseFollowers(batch.messages());
                 }
                 pause();
                 if (result.mayBeDueToEvent()) {
@@ -226,7 +226,7 @@ final class Poller {
     private void takeMessages() {
         try {
             // A filter deletes messages, so a denied mapping accepts them all, and then releases them
-            intake.take(denied ? MessageFilter.compile(List.of()) : filter).ifPresent(this::hold);
+            reader.take(denied ? MessageFilter.compile(List.of()) : filter).ifPresent(this::hold);
         } catch (CompletionException failure) {
             if (!(EngineException.causeOf(failure) instanceof QueueNotFoundException)) {
                 pause(); // the database is unavailable, or the server is overloaded
@@ -234,13 +234,13 @@ final class Poller {
         }
     }
 
-    private void hold(Intake.Received received) {
+    private void hold(BatchReader.Received received) {
         Stream.of(received.accepted(), received.refused(), received.undecided())
                 .flatMap(List::stream)
                 .forEach(leases::add);
         reporter.received(received.deliveries());
         next.add(received.accepted());
-        settler.settle(received);
+        outcomeHandler.settle(received);
     }
 
     private void dropOrReleaseWaiting(@Nullable Queue queue) {
@@ -253,11 +253,11 @@ final class Poller {
             return leases.dropLost(waiting, queue);
         };
         next.retain(stillWanted);
-        for (Batch batch : List.copyOf(batches)) {
+        for (EventBatch batch : List.copyOf(batches)) {
             if (!batch.isInvoked()) {
                 batch.retain(stillWanted);
                 if (batch.messages().isEmpty()) {
-                    batch.giveUpPlace();
+                    batch.giveUpPermit();
                     batches.remove(batch);
                 }
             }
@@ -269,34 +269,34 @@ final class Poller {
         retrySuspect();
         batches.forEach(this::invoke);
         while (mayBeginBatch() && isNextBatchDue()) {
-            Batch batch = new Batch(next.take(definition()), services.invoker(), this::wake);
+            EventBatch batch = new EventBatch(next.take(definition()), services.invoker(), this::wake);
             batches.add(batch);
             invoke(batch);
         }
     }
 
-    private void invoke(Batch batch) {
+    private void invoke(EventBatch batch) {
         if (batch.isIdle() && !batch.isSuspect() && !isPaused() && isBelowMaximumConcurrency()) {
-            batch.askForPlace(trigger.endpoint());
+            batch.askForPermit(trigger.endpoint());
         }
-        batch.invokeIfPlaced();
+        batch.invokeIfPermitted();
     }
 
     /** Tries one suspect batch at a time, until some batch reaches the function. */
     private void retrySuspect() {
-        List<Batch> suspects = suspects();
-        if (isPaused() || suspects.isEmpty() || !suspects.stream().allMatch(Batch::isIdle)) {
+        List<EventBatch> suspects = suspects();
+        if (isPaused() || suspects.isEmpty() || !suspects.stream().allMatch(EventBatch::isIdle)) {
             return;
         }
         if (realNow() < suspectsWaitUntil) {
             realAlarm.setNoLaterThan(suspectsWaitUntil);
         } else if (isBelowMaximumConcurrency()) {
-            suspects.get(0).askForPlace(trigger.endpoint());
+            suspects.get(0).askForPermit(trigger.endpoint());
         }
     }
 
-    private List<Batch> suspects() {
-        return batches.stream().filter(Batch::isSuspect).toList();
+    private List<EventBatch> suspects() {
+        return batches.stream().filter(EventBatch::isSuspect).toList();
     }
 
     /** The rest of a FIFO message group that did not fit into an event waits for that event's outcome. */
@@ -320,13 +320,13 @@ final class Poller {
 
     private void receive(@Nullable Queue queue) {
         accepting = !denied && filter.defect().isEmpty() && mayBeginBatch();
-        if (queue == null || !accepting || stopped || isPaused() || intake.isReceiving()) {
+        if (queue == null || !accepting || stopped || isPaused() || reader.isReceiving()) {
             return;
         }
         int limit = Math.min(definition().batchSize() - next.size(), room());
         if (limit > 0) {
             Trigger asked = trigger;
-            intake.receive(asked, queue, limit, () -> isWanted(asked));
+            reader.receive(asked, queue, limit, () -> isWanted(asked));
             progress++;
         } else {
             realAlarm.setNoLaterThan(realNow() + PAUSE_MILLIS);
@@ -361,15 +361,15 @@ final class Poller {
 
     /**
      * Does what is due. Then returns a number that stays the same while the poller waits for nothing but messages or
-     * time; empty if it waits for a place, an outcome or a write. May block.
+     * time; empty if it waits for a permit, an outcome or a write. May block.
      */
     synchronized OptionalLong idleMark() {
         step();
-        boolean idle = batches.stream().allMatch(Batch::isIdle) && !leases.isWriting() && !intake.hasEnded();
+        boolean idle = batches.stream().allMatch(EventBatch::isIdle) && !leases.isWriting() && !reader.hasEnded();
         return idle ? OptionalLong.of(progress) : OptionalLong.empty();
     }
 
-    /** @see Leases#outlast */
+    /** @see LeaseKeeper#outlast */
     synchronized boolean leasesOutlast(long time) {
         step();
         return leases.outlast(time);
@@ -382,12 +382,12 @@ final class Poller {
     /** Whether a stopped poller holds only the messages of running invocations. May block. */
     synchronized boolean hasReleased() {
         step();
-        return !leases.isWriting() && !intake.hasEnded();
+        return !leases.isWriting() && !reader.hasEnded();
     }
 
     /** Whether a receive is open, which may bring messages even after a stop. */
     boolean isReceiving() {
-        return intake.isReceiving();
+        return reader.isReceiving();
     }
 
     /** Whether it has stopped, and holds no message any more. */

@@ -135,7 +135,7 @@ public final class Pollers implements ServerConsumers, AutoCloseable {
                 } else if (lacking.add(mapping.id()) && !withoutEndpoint.contains(mapping.id())) {
                     log.warn(
                             "{} does not poll, because the function has no endpoint. Set POLYQUEUE_LAMBDA_ENDPOINT",
-                            Reporter.describe(mapping));
+                            MappingReporter.describe(mapping));
                 }
             }
         }

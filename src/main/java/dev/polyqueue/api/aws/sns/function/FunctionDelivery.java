@@ -3,9 +3,9 @@ package dev.polyqueue.api.aws.sns.function;
 import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
+import dev.polyqueue.api.aws.lambda.invoke.InvocationPermit;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
-import dev.polyqueue.api.aws.lambda.invoke.Place;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.AttemptResult;
 import dev.polyqueue.engine.topic.Subscription;
@@ -30,8 +30,8 @@ public class FunctionDelivery {
     private final Invoker invoker;
     private final SigningKeyService keys;
 
-    /** The requests for a place that have not been granted yet, with their accounts. */
-    private final Map<CompletableFuture<Place>, String> waiting = new ConcurrentHashMap<>();
+    /** The requests for a permit that have not been granted yet, with their accounts. */
+    private final Map<CompletableFuture<InvocationPermit>, String> waiting = new ConcurrentHashMap<>();
 
     FunctionDelivery(Endpoints endpoints, Invoker invoker, SigningKeyService keys) {
         this.endpoints = endpoints;
@@ -59,15 +59,15 @@ public class FunctionDelivery {
     }
 
     /**
-     * Makes one attempt, when the endpoint has a free place. Returns at once. The future fails only if the attempt is
+     * Makes one attempt, as soon as it gets a permit. Returns at once. The future fails only if the attempt is
      * {@link #withdraw withdrawn}.
      *
      * @param event called on another thread, and may block
      */
     public CompletableFuture<AttemptResult> invoke(Endpoint endpoint, long messageId, Supplier<byte[]> event) {
-        CompletableFuture<Place> place = invoker.awaitPlace(endpoint);
-        waiting.put(place, endpoint.function().account());
-        return place.whenComplete((granted, withdrawal) -> waiting.remove(place))
+        CompletableFuture<InvocationPermit> permit = invoker.awaitPermit(endpoint);
+        waiting.put(permit, endpoint.function().account());
+        return permit.whenComplete((granted, withdrawal) -> waiting.remove(permit))
                 // A new server may need longer for the key that signs the event than an endpoint has to connect.
                 .thenCombine(keys.prepared(), (granted, prepared) -> granted)
                 .thenCompose(granted -> granted.invoke(Long.toString(messageId), event))
@@ -83,11 +83,11 @@ public class FunctionDelivery {
         };
     }
 
-    /** Ends the attempts of these accounts that still wait for a place, after their pushes have been discarded. */
+    /** Ends the attempts of these accounts that still wait for a permit, after their pushes have been discarded. */
     public void withdraw(Collection<String> accounts) {
-        waiting.forEach((place, account) -> {
+        waiting.forEach((permit, account) -> {
             if (accounts.contains(account)) {
-                place.cancel(false);
+                permit.cancel(false);
             }
         });
     }

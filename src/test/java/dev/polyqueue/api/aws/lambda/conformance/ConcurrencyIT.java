@@ -72,7 +72,7 @@ class ConcurrencyIT {
     }
 
     @Test
-    void aResetFreesThePlaceOfAFunctionThatHangsBeyondItsTimeout() {
+    void aResetFreesThePermitOfAFunctionThatHangsBeyondItsTimeout() {
         endpoint.answering(Answer.silent());
         CreatedAccount hanging = account("Timeout: 1,");
         CreatedAccount other = account("");

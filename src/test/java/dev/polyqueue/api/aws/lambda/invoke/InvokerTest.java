@@ -240,11 +240,11 @@ class InvokerTest {
     }
 
     @Test
-    void allAccountsShareThePlacesOfAUrl() {
+    void allAccountsShareThePermitsOfAUrl() {
         URI url = URI.create(endpoint.url());
 
         assertThat(IntStream.range(0, 10)
-                        .mapToObj(account -> invoker.awaitPlace(
+                        .mapToObj(account -> invoker.awaitPermit(
                                 new Endpoint(new FunctionKey("" + account, "region", "f"), url, 3, LONG, false))))
                 .filteredOn(CompletableFuture::isDone)
                 .hasSize(3);
@@ -252,14 +252,14 @@ class InvokerTest {
 
     @Test
     void placesAreGrantedInOrderAndACancelledRequestTakesNone() {
-        Place held = place().join();
+        InvocationPermit held = permit().join();
         List<Integer> order = new ArrayList<>();
-        place().cancel(false);
+        permit().cancel(false);
         for (int i = 0; i < 20_000; i++) {
             int number = i;
-            var unused = place().thenAccept(place -> {
+            var unused = permit().thenAccept(permit -> {
                 order.add(number);
-                place.close();
+                permit.close();
             });
         }
         assertThat(order).isEmpty();
@@ -272,9 +272,9 @@ class InvokerTest {
     @Test
     void theLowerOfTwoLimitsHolds() {
         Endpoint wide = target(endpoint.url("function"), 5, LONG);
-        Place first = invoker.awaitPlace(wide).join();
-        CompletableFuture<Place> narrow = place();
-        CompletableFuture<Place> last = invoker.awaitPlace(wide);
+        InvocationPermit first = invoker.awaitPermit(wide).join();
+        CompletableFuture<InvocationPermit> narrow = permit();
+        CompletableFuture<InvocationPermit> last = invoker.awaitPermit(wide);
         assertThat(narrow).isNotDone();
 
         first.close();
@@ -284,13 +284,13 @@ class InvokerTest {
     }
 
     @Test
-    void afterTheTimeoutThePlaceStaysTakenUntilTheEndpointAnswers() {
+    void afterTheTimeoutThePermitStaysTakenUntilTheEndpointAnswers() {
         CountDownLatch finish = new CountDownLatch(1);
         endpoint.handling(invocation -> {
             finish.await();
             return Answer.ok(LARGE);
         });
-        CompletableFuture<Place> next = afterATimeout();
+        CompletableFuture<InvocationPermit> next = afterATimeout();
         assertThat(next).isNotDone();
 
         finish.countDown();
@@ -299,9 +299,9 @@ class InvokerTest {
     }
 
     @Test
-    void aResetOfItsAccountFreesThePlaceOfAnInvocationThatHasTimedOut() {
+    void aResetOfItsAccountFreesThePermitOfAnInvocationThatHasTimedOut() {
         endpoint.answering(Answer.silent());
-        CompletableFuture<Place> next = afterATimeout();
+        CompletableFuture<InvocationPermit> next = afterATimeout();
         invoker.reset(List.of("another"));
         assertThat(next).isNotDone();
 
@@ -311,22 +311,22 @@ class InvokerTest {
     }
 
     @Test
-    void aResetLeavesThePlaceToAFunctionThatIsStillWithinItsTimeout() {
+    void aResetLeavesThePermitToAFunctionThatIsStillWithinItsTimeout() {
         endpoint.answering(Answer.silent());
         var unused = invoke(target(endpoint.url("function"), 1, LONG));
         endpoint.awaitInvocations(1);
 
         invoker.reset(List.of(ACCOUNT));
 
-        assertThat(place()).isNotDone();
+        assertThat(permit()).isNotDone();
     }
 
     @Test
-    void noPlaceIsHeldBeyondTheMaximumDuration() {
+    void noPermitIsHeldBeyondTheMaximumDuration() {
         invoker = invoker(Duration.ofSeconds(20), Duration.ofSeconds(3));
         endpoint.answering(Answer.silent());
 
-        CompletableFuture<Place> next = afterATimeout();
+        CompletableFuture<InvocationPermit> next = afterATimeout();
 
         await().until(() -> next.isDone() && endpoint.openConnections() == 0);
     }
@@ -335,11 +335,11 @@ class InvokerTest {
     void anEventThatIsNeverReadIsGivenUpAtTheTimeout() throws IOException {
         try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Endpoint target = target("http://127.0.0.1:" + deaf.getLocalPort(), 1, SHORT);
-            Place place = invoker.awaitPlace(target).join();
+            InvocationPermit permit = invoker.awaitPermit(target).join();
 
-            assertThat(place.invoke("message", () -> new byte[32 << 20]).join().reason())
+            assertThat(permit.invoke("message", () -> new byte[32 << 20]).join().reason())
                     .contains("Timeout");
-            await().until(invoker.awaitPlace(target)::isDone);
+            await().until(invoker.awaitPermit(target)::isDone);
         }
     }
 
@@ -347,9 +347,9 @@ class InvokerTest {
     @Contract(value = "2.2", evidence = Evidence.ASSUMED)
     void anAnswerBeforeTheWholeEventIsSentIsNoSuccess() throws IOException {
         try (ServerSocket hasty = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Place place = invoker.awaitPlace(target("http://127.0.0.1:" + hasty.getLocalPort(), LONG))
+            InvocationPermit permit = invoker.awaitPermit(target("http://127.0.0.1:" + hasty.getLocalPort(), LONG))
                     .join();
-            CompletableFuture<Outcome> outcome = place.invoke("message", () -> new byte[32 << 20]);
+            CompletableFuture<Outcome> outcome = permit.invoke("message", () -> new byte[32 << 20]);
             try (Socket connection = hasty.accept()) {
                 assertThat(connection.getInputStream().read()).isEqualTo('P');
                 connection
@@ -386,17 +386,17 @@ class InvokerTest {
         }
     }
 
-    /** Lets an invocation time out, and asks for its place. */
-    private CompletableFuture<Place> afterATimeout() {
+    /** Lets an invocation time out, and asks for its permit. */
+    private CompletableFuture<InvocationPermit> afterATimeout() {
         Outcome outcome = invoke(target(endpoint.url("function"), 1, Duration.ofSeconds(2)))
                 .join();
         assertThat(outcome.kind()).isEqualTo(Kind.FUNCTION_ERROR);
         assertThat(outcome.reason()).contains("Timeout of 2000 ms");
-        return place();
+        return permit();
     }
 
-    private CompletableFuture<Place> place() {
-        return invoker.awaitPlace(target(endpoint.url("function"), 1, LONG));
+    private CompletableFuture<InvocationPermit> permit() {
+        return invoker.awaitPermit(target(endpoint.url("function"), 1, LONG));
     }
 
     private Outcome outcomeOf(Answer answer) {
@@ -405,8 +405,8 @@ class InvokerTest {
     }
 
     private CompletableFuture<Outcome> invoke(Endpoint target) {
-        return invoker.awaitPlace(target)
-                .thenCompose(place -> place.invoke("message", () -> "{}".getBytes(StandardCharsets.UTF_8)));
+        return invoker.awaitPermit(target)
+                .thenCompose(permit -> permit.invoke("message", () -> "{}".getBytes(StandardCharsets.UTF_8)));
     }
 
     private static Endpoint target(String url, Duration timeout) {

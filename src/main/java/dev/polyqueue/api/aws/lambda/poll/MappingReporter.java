@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
-import dev.polyqueue.platform.log.LogRateLimiter;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Delivery;
@@ -8,11 +7,11 @@ import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells the observers, the log and the account's warnings what happens in one mapping. */
-final class Reporter {
+final class MappingReporter {
 
-    private static final Logger log = LoggerFactory.getLogger(Reporter.class);
+    private static final Logger log = LoggerFactory.getLogger(MappingReporter.class);
 
     private final Supplier<EventSourceMapping> mapping;
     private final List<MappingObserver> observers;
@@ -34,7 +33,7 @@ final class Reporter {
     private volatile @Nullable String notReached;
     private volatile boolean muted;
 
-    Reporter(
+    MappingReporter(
             Supplier<EventSourceMapping> mapping,
             List<MappingObserver> observers,
             AccountWarnings warnings,
@@ -56,7 +55,7 @@ final class Reporter {
         }
     }
 
-    void invoked(Batch.Result result, int messages) {
+    void invoked(EventBatch.Result result, int messages) {
         Outcome.Kind outcome = result.outcome();
         String reason = outcome == Outcome.Kind.SUCCESS ? "" : result.response().reason();
         notReached = result.hasReachedFunction() ? null : reason;

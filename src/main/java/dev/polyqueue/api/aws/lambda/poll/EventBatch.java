@@ -1,9 +1,9 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.aws.lambda.Endpoint;
+import dev.polyqueue.api.aws.lambda.invoke.InvocationPermit;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
-import dev.polyqueue.api.aws.lambda.invoke.Place;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one event. A batch asks for a place at the function's URL, and is invoked when it has one. It starts
+ * The messages of one event. A batch asks for a permit for the function's URL, and is invoked when it has one. It starts
  * over if it does not reach the function. Not thread-safe.
  */
-final class Batch {
+final class EventBatch {
 
     /**
      * @param response names all messages unless the outcome is a success
@@ -34,13 +34,13 @@ final class Batch {
     private final Invoker invoker;
     private final Runnable onChange;
     private List<HeldMessage> messages;
-    private @Nullable CompletableFuture<Place> place;
+    private @Nullable CompletableFuture<InvocationPermit> permit;
     private @Nullable CompletableFuture<Result> invocation;
     private boolean repeated;
     private boolean suspect;
 
-    /** @param onChange runs when a place is granted, and when an invocation ends */
-    Batch(List<HeldMessage> messages, Invoker invoker, Runnable onChange) {
+    /** @param onChange runs when a permit is granted, and when an invocation ends */
+    EventBatch(List<HeldMessage> messages, Invoker invoker, Runnable onChange) {
         this.messages = messages;
         this.invoker = invoker;
         this.onChange = onChange;
@@ -74,25 +74,25 @@ final class Batch {
         suspect = false;
     }
 
-    /** Whether it has neither asked for a place nor been invoked. */
+    /** Whether it has neither asked for a permit nor been invoked. */
     boolean isIdle() {
-        return place == null && invocation == null;
+        return permit == null && invocation == null;
     }
 
-    void askForPlace(Endpoint endpoint) {
-        place = invoker.awaitPlace(endpoint);
-        var unused = place.thenRun(onChange);
+    void askForPermit(Endpoint endpoint) {
+        permit = invoker.awaitPermit(endpoint);
+        var unused = permit.thenRun(onChange);
     }
 
-    void giveUpPlace() {
-        if (place != null && !place.cancel(false)) {
-            place.join().close();
+    void giveUpPermit() {
+        if (permit != null && !permit.cancel(false)) {
+            permit.join().close();
         }
-        place = null;
+        permit = null;
     }
 
-    void invokeIfPlaced() {
-        if (place == null || !place.isDone()) {
+    void invokeIfPermitted() {
+        if (permit == null || !permit.isDone()) {
             return;
         }
         List<byte[]> records = messages.stream().map(HeldMessage::record).toList();
@@ -101,8 +101,8 @@ final class Batch {
                 messages, Comparator.comparingLong(message -> message.receipt().id()));
         // The answer is read on the invoker's thread, so that it is freed before the next large one is admitted.
         invocation =
-                place.join().invoke(oldest.id(), () -> SqsEvent.of(records)).thenApply(outcome -> read(outcome, ids));
-        place = null;
+                permit.join().invoke(oldest.id(), () -> SqsEvent.of(records)).thenApply(outcome -> read(outcome, ids));
+        permit = null;
         var unused = invocation.whenComplete((result, failure) -> onChange.run());
     }
 

@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the messages of a mapping, one long poll at a time, and applies its filters. Not thread-safe. */
-final class Intake {
+final class BatchReader {
 
     private static final long WAIT_MILLIS = 20_000;
 
@@ -71,7 +71,7 @@ final class Intake {
     private final Runnable onReceived;
     private volatile @Nullable CompletableFuture<Claimed> receive;
 
-    Intake(MessageService messages, SqsReceipts receipts, EventMemory memory, Runnable onReceived) {
+    BatchReader(MessageService messages, SqsReceipts receipts, EventMemory memory, Runnable onReceived) {
         this.messages = messages;
         this.receipts = receipts;
         this.memory = memory;
@@ -96,7 +96,7 @@ final class Intake {
                 queue,
                 queue.primary(),
                 Math.min(limit, MAX_PER_RECEIVE),
-                Leases.firstLeaseMillis(queue),
+                LeaseKeeper.firstLeaseMillis(queue),
                 WAIT_MILLIS,
                 caller,
                 null);

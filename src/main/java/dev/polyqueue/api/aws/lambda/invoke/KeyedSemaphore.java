@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A fair semaphore for each key, for which no thread waits. Each request names a limit, and no permit is granted that
  * would exceed the limit of any holder. An unused key takes no memory.
  */
-final class Permits {
+final class KeyedSemaphore {
 
     private final Map<String, Line> lines = new HashMap<>();
 
@@ -86,7 +86,7 @@ final class Permits {
 
         /** Withdraws the request, or returns the permit. Closing it again has no effect. */
         void close() {
-            synchronized (Permits.this) {
+            synchronized (KeyedSemaphore.this) {
                 line.waiting.remove(this);
                 line.holders.remove(this);
             }

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Set;
 
 /** Deletes the messages that a mapping is done with, and leaves the failed ones in the queue (contract section 4). */
-final class Settler {
+final class OutcomeHandler {
 
-    private final Leases leases;
+    private final LeaseKeeper leases;
     private final NextBatch next;
-    private final Reporter reporter;
+    private final MappingReporter reporter;
 
-    Settler(Leases leases, NextBatch next, Reporter reporter) {
+    OutcomeHandler(LeaseKeeper leases, NextBatch next, MappingReporter reporter) {
         this.leases = leases;
         this.next = next;
         this.reporter = reporter;
     }
 
     /** Settles the messages that are not for the function. */
-    void settle(Intake.Received received) {
+    void settle(BatchReader.Received received) {
         if (!received.refused().isEmpty()) {
             reporter.filtered(leases.queue(), HeldMessage.receipts(received.refused()));
             leases.delete(received.refused());
@@ -29,12 +29,12 @@ final class Settler {
         // Only a message that had the filters' whole time to itself is to blame.
         List<HeldMessage> undecided = received.undecided();
         int blamed = undecided.size() == received.deliveries().size() ? Math.min(1, undecided.size()) : 0;
-        fail(undecided.subList(0, blamed), Intake.Received.UNDECIDED_REASON);
+        fail(undecided.subList(0, blamed), BatchReader.Received.UNDECIDED_REASON);
         leases.release(undecided.subList(blamed, undecided.size()));
     }
 
     /** Settles a batch that has reached the function. */
-    void settle(List<HeldMessage> batch, Batch.Result result, MappingDefinition mapping) {
+    void settle(List<HeldMessage> batch, EventBatch.Result result, MappingDefinition mapping) {
         Set<String> failedIds = failedIds(result, mapping);
         List<HeldMessage> done = new ArrayList<>();
         List<HeldMessage> failed = new ArrayList<>();
@@ -64,7 +64,7 @@ final class Settler {
         leases.release(next.takeFollowersOf(messages));
     }
 
-    private Set<String> failedIds(Batch.Result result, MappingDefinition mapping) {
+    private Set<String> failedIds(EventBatch.Result result, MappingDefinition mapping) {
         BatchResponse response = result.response();
         if (result.outcome() != Outcome.Kind.SUCCESS || mapping.reportsItemFailures()) {
             return response.failed();

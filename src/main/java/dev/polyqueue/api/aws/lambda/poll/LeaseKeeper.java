@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * changes use {@link ReceiptRule#ONCE}, so they never undo a change that the handler has made. If the server or the
  * database fails, the messages return when their leases end. Times are epoch milliseconds of the account's clock.
  */
-final class Leases {
+final class LeaseKeeper {
 
-    private static final Logger log = LoggerFactory.getLogger(Leases.class);
+    private static final Logger log = LoggerFactory.getLogger(LeaseKeeper.class);
 
     /** The shortest lease, which a shorter visibility timeout would leave too little time to renew. */
     private static final long LEASE_MILLIS = 20_000;
@@ -59,7 +59,7 @@ final class Leases {
      * @param afterPause repeats a write that has failed
      * @param onWritten runs when a write has ended; must be short
      */
-    Leases(MessageService messages, Clock clock, Executor afterPause, Runnable onWritten) {
+    LeaseKeeper(MessageService messages, Clock clock, Executor afterPause, Runnable onWritten) {
         this.messages = messages;
         this.clock = clock;
         this.afterPause = afterPause;
@@ -128,7 +128,7 @@ final class Leases {
                     }));
         }
         return hidden(now)
-                .mapToLong(Leases::renewAt)
+                .mapToLong(LeaseKeeper::renewAt)
                 .filter(time -> time > from)
                 .min()
                 .orElse(Long.MAX_VALUE);
