@@ -7,9 +7,11 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.testtools.AccountService;
+import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.resilience.Breakpoint;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
@@ -39,7 +41,7 @@ class LateCommitIT {
     @BeforeAll
     static void start() {
         database = TestPostgres.newDatabase();
-        server = TestServer.on(database);
+        server = TestServer.on(database, "polyqueue.database.writers=2");
         engine = new EngineFixture(server);
     }
 
@@ -78,6 +80,33 @@ class LateCommitIT {
                         fifo ? ReceiptRule.IN_FLIGHT : ReceiptRule.ANY));
 
         assertThat(EngineFixture.bodies(engine.receive(queue, 1))).containsExactly("returned");
+    }
+
+    /** A send to two queues runs on the first one's writer, so claims on the second go on, and pass its message. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMessageThatCommitsBehindTheWatermarkIsFoundRightAway(boolean fifo) throws SQLException {
+        Queue first = engine.standard();
+        Queue second = fifo ? engine.fifo() : engine.standard();
+        assertThat(second.id() - first.id())
+                .as("the queues have different writers")
+                .isOdd();
+        byte[] body = EngineFixture.bytes("late");
+        NewMessage message = fifo
+                ? NewMessage.fifo(body, Attributes.NONE, 0, "group", "late")
+                : NewMessage.standard(body, Attributes.NONE, 0);
+        CompletableFuture<?> sent;
+        try (Breakpoint inserted = new Breakpoint(database, fifo ? "INSERT ON fifo_delivery" : "INSERT ON delivery")) {
+            sent = engine.messages.send(
+                    List.of(new SendRequest(first, List.of()), new SendRequest(second, List.of(message))));
+            inserted.awaitHit();
+            Clocks clocks = server.bean(Clocks.class); // advancing it would clear the watermarks
+            clocks.skipTo(EngineFixture.ACCOUNT, clocks.now(EngineFixture.ACCOUNT) + 10_000);
+            assertThat(engine.receive(second, 1)).isEmpty();
+        }
+        EngineFixture.get(sent);
+
+        assertThat(EngineFixture.bodies(engine.receive(second, 1))).containsExactly("late");
     }
 
     @Test

@@ -4,8 +4,8 @@ import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
-import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.DeliveryStore;
@@ -21,18 +21,17 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,12 +62,14 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
         }
     }
 
+    private record Claim(Supplier<@Nullable ClaimRequest> request, CompletableFuture<ClaimResult> result) {}
+
     /** A claim that has taken its messages, but has not delivered them yet. */
     public final class RunningClaim {
         private final Claim claim;
         private final ClaimRequest request;
         private final List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
-        private final Set<Integer> deadLettered = new LinkedHashSet<>();
+        private final List<Long> deadLettered = new ArrayList<>();
 
         private RunningClaim(Claim claim, ClaimRequest request) {
             this.claim = claim;
@@ -90,8 +91,12 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
 
         /** Delivers the messages. */
         public void succeed() {
-            deadLettered.forEach(target -> claim.deadLettered());
-            claim.claimed(deliveriesByReceiver);
+            claim.result.complete(new ClaimResult(
+                    deliveriesByReceiver,
+                    0,
+                    List.of(),
+                    deadLettered,
+                    request.deadLetters().get()));
         }
 
         /** Rolls back. */
@@ -103,7 +108,8 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
                     stored.receiveCount--;
                 }
             }
-            claim.failed(new StoreUnavailableException(new IllegalStateException("the claim failed")));
+            claim.result.completeExceptionally(
+                    new StoreUnavailableException(new IllegalStateException("the claim failed")));
         }
 
         private List<Delivery> take(int limit) {
@@ -115,7 +121,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
                     DeadLetterTarget target = request.deadLetters().get();
                     if (target != null && stored.receiveCount >= target.maxReceiveCount()) {
                         stored.consumerGroupId = target.consumerGroupId();
-                        deadLettered.add(target.consumerGroupId());
+                        deadLettered.add(stored.message.id());
                     } else {
                         deliveries.add(receive(stored));
                     }
@@ -168,16 +174,23 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public void claim(Claim claim) {
+    public CompletableFuture<ClaimResult> claim(
+            Queue queue,
+            ConsumerGroup group,
+            Supplier<@Nullable ClaimRequest> request,
+            Consumer<ClaimResult> onCommit) {
+        Claim claim = new Claim(request, new CompletableFuture<>());
         if (stopped) {
             refuse(claim);
         } else {
             waitingClaims.add(claim);
         }
+        return claim.result;
     }
 
     private static void refuse(Claim claim) {
-        claim.failed(new StoreUnavailableException(new IllegalStateException("the server is stopping")));
+        claim.result.completeExceptionally(
+                new StoreUnavailableException(new IllegalStateException("the server is stopping")));
     }
 
     /** How many claims wait for the test to run them. */
@@ -188,7 +201,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     /** Lets the first waiting claim take messages. The test decides when and how it ends. */
     public RunningClaim beginClaim() {
         Claim claim = waitingClaims.remove();
-        ClaimRequest request = claim.request();
+        ClaimRequest request = claim.request.get();
         if (request == null) {
             throw new AssertionError("no receiver waits for this claim any more");
         }
@@ -200,8 +213,10 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
         int ran = 0;
         while (!waitingClaims.isEmpty()) {
             Claim claim = waitingClaims.remove();
-            ClaimRequest request = claim.request();
-            if (request != null) {
+            ClaimRequest request = claim.request.get();
+            if (request == null) {
+                claim.result.complete(ClaimResult.empty(null));
+            } else {
                 new RunningClaim(claim, request).succeed();
                 if (++ran > MAX_CLAIMS) {
                     throw new AssertionError("one claim follows another without end");
@@ -216,14 +231,13 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
             List<Queue> queues,
             List<RoutedMessage> routed,
             @Nullable JointWrite<?> joint,
-            WriteListener<List<SentMessage>> listener) {
+            Consumer<List<SentMessage>> onCommit) {
         if (joint != null) {
             throw new UnsupportedOperationException("a joint write needs a database");
         }
         List<SentMessage> sent = routed.stream()
                 .map(each -> store(each.message(), each.recipients()))
                 .toList();
-        listener.written(sent);
         return CompletableFuture.completedFuture(sent);
     }
 
@@ -238,13 +252,13 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
 
     @Override
     public CompletableFuture<List<Settled>> delete(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener) {
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
         return settle(receipts, receipt -> messages.remove(find(receipt)) ? Settled.DONE : Settled.GONE);
     }
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener) {
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
         return settle(changes, change -> {
             Stored stored = find(change.receipt());
             if (stored == null) {

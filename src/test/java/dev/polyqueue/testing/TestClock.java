@@ -85,6 +85,11 @@ public final class TestClock implements Clock {
     private Alarms.Alarm alarm(Clock clock, Runnable action) {
         TestAlarm alarm = new TestAlarm(action);
         return mock(Alarms.Alarm.class, withSettings().stubOnly().defaultAnswer(call -> {
+            if (call.getMethod().getName().equals("cancel")) {
+                alarm.time = Long.MAX_VALUE;
+                set.remove(alarm);
+                return null;
+            }
             long wait = clock.realMillisUntil(call.getArgument(0));
             return wait == Long.MAX_VALUE ? null : setNoLaterThan(alarm, now + wait);
         }));

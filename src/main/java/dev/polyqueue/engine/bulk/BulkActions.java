@@ -67,11 +67,11 @@ class BulkActions {
         };
         if (!step.done().isEmpty()) {
             commitOrder.afterCommit(() -> report(selection, step, now));
-            context.wakeAfterCommit(selection.consumerGroup(), now);
+            context.wakeAfterCommit(queue, selection.consumerGroup(), now);
             Optional.ofNullable(selection.consumerGroup().deadLettersOf())
                     .flatMap(queue::consumerGroup)
-                    .ifPresent(origin -> context.wakeAfterCommit(origin, now));
-            destinations.found().forEach(target -> context.wakeAfterCommit(target.primary(), now));
+                    .ifPresent(origin -> context.wakeAfterCommit(queue, origin, now));
+            destinations.found().forEach(target -> context.wakeAfterCommit(target, target.primary(), now));
         }
         return step;
     }

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a claim.
  *
- * @param deliveriesByReceiver see {@link Claim#claimed}
+ * @param deliveriesByReceiver in the order of the request's limits. An empty list means that no message is left. Fewer lists
+ *     than limits mean that the claim stopped early, so another one must follow
  * @param bytes the size of the delivered bodies and attributes
  * @param expired the IDs of the messages that were deleted because their retention period was over
  * @param deadLettered the IDs of the messages that were moved to the target
@@ -26,9 +27,14 @@ public record ClaimResult(
     /** The total size of the messages that one claim removes, unless a single one is larger. */
     public static final long MAX_REMOVED_BYTES = 4 << 20;
 
-    /** The result if no message is visible. */
-    public static ClaimResult empty(int receivers) {
-        return new ClaimResult(Collections.nCopies(receivers, List.of()), 0, List.of(), List.of(), null);
+    /** The result if no message is visible, or if the request is null because all receivers have left. */
+    public static ClaimResult empty(@Nullable ClaimRequest request) {
+        return of(Collections.nCopies(request == null ? 0 : request.limits().length, List.of()));
+    }
+
+    /** A result with nothing but deliveries. */
+    public static ClaimResult of(List<List<Delivery>> deliveriesByReceiver) {
+        return new ClaimResult(deliveriesByReceiver, 0, List.of(), List.of(), null);
     }
 
     /**

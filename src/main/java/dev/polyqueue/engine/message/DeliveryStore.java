@@ -4,11 +4,16 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Claims, settles and counts stored messages. Calls return immediately, and futures fail with an
  * {@link dev.polyqueue.engine.EngineException}. Results are in the order of the request.
+ *
+ * <p>An {@code onCommit} callback reports a result to observers. It runs before the future completes, in
+ * {@linkplain dev.polyqueue.engine.transaction.CommitOrder commit order}, and must not use the database.
  *
  * <p>These operations are apart from {@link MessageStore} because the test tools decorate them, to deliver messages
  * twice or out of order.
@@ -16,18 +21,24 @@ import org.jspecify.annotations.Nullable;
 public interface DeliveryStore {
 
     /**
-     * Runs a claim when its turn comes, and only then asks for its request. The claim is committed before its messages
-     * are delivered.
+     * Claims messages. They are hidden from other receivers, on the database's disk, when the future completes.
+     *
+     * @param request asked when the claim's turn comes, and again if it is retried, so that it serves those who are
+     *     waiting at that moment. It returns null if all have left
      */
-    void claim(Claim claim);
+    CompletableFuture<ClaimResult> claim(
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            Supplier<@Nullable ClaimRequest> request,
+            Consumer<ClaimResult> onCommit);
 
-    /** Deletes messages. The listener gets the results before the future completes. */
+    /** Deletes messages. */
     CompletableFuture<List<Settled>> delete(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener);
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> onCommit);
 
-    /** Changes how long messages are hidden. The listener gets the results before the future completes. */
+    /** Changes how long messages are hidden. */
     CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener);
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit);
 
     /** Counts the messages of a channel, or of the whole consumer group if the channel is null. */
     CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel);

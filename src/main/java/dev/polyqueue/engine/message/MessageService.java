@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -110,24 +108,14 @@ public class MessageService {
                 routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
             }
         }
-        // Receivers of the first queue are woken before the commit, so that their claim joins this transaction. The
-        // other queues may belong to another writer thread, so their receivers are woken after the commit.
-        long first = targets.get(0).id();
-        WriteListener<List<SentMessage>> listener = WriteListener.of(
-                sent -> wakeReceivers(routed, sent, queue -> queue.id() == first),
-                sent -> reportSent(requests, routed, sent));
-        return store.send(targets, routed, joint, listener).whenComplete((sent, failure) -> {
-            if (sent != null) {
-                wakeReceivers(routed, sent, queue -> queue.id() != first);
-                routed.stream()
-                        .flatMap(message -> message.recipients().stream())
-                        .map(ConsumerGroup::id)
-                        .distinct()
-                        .forEach(receivers::notifyOtherServers);
-            } else if (EngineException.causeOf(failure) instanceof QueueChangedException) {
-                targets.forEach(queues::invalidate);
-            }
-        });
+        return store.send(targets, routed, joint, sent -> reportSent(requests, routed, sent))
+                .whenComplete((sent, failure) -> {
+                    if (sent != null) {
+                        wakeReceivers(routed, sent);
+                    } else if (EngineException.causeOf(failure) instanceof QueueChangedException) {
+                        targets.forEach(queues::invalidate);
+                    }
+                });
     }
 
     private void reportSent(List<SendRequest> requests, List<RoutedMessage> routed, List<SentMessage> sent) {
@@ -139,13 +127,14 @@ public class MessageService {
         }
     }
 
-    private void wakeReceivers(List<RoutedMessage> routed, List<SentMessage> sent, Predicate<Queue> chosen) {
+    private void wakeReceivers(List<RoutedMessage> routed, List<SentMessage> sent) {
         for (int i = 0; i < sent.size(); i++) {
             RoutedMessage message = routed.get(i);
-            if (chosen.test(message.queue()) && !sent.get(i).duplicate()) {
+            if (!sent.get(i).duplicate()) {
                 for (ConsumerGroup consumerGroup : message.recipients()) {
-                    receivers.scheduleLocalWakeup(
-                            consumerGroup.id(),
+                    receivers.wakeAt(
+                            message.queue(),
+                            consumerGroup,
                             message.message().bucket(),
                             sent.get(i).visibleAt());
                 }
@@ -188,25 +177,16 @@ public class MessageService {
     /** Deletes deliveries. A deletion is durable when the future completes. */
     public CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts, ReceiptRule rule) {
         long startedAt = clocks.now(queue.account());
-        Consumer<List<Settled>> freeMessageGroups = settled -> {
-            if (queue.isFifo()) {
-                receivers.wakeLocal(queue.primary().id(), startedAt);
-            }
-        };
         return settle(
                         queue,
                         receipts,
                         receipt -> receipt,
                         rule,
                         current -> deliveryStore.delete(
-                                queue,
-                                current,
-                                rule,
-                                WriteListener.of(
-                                        freeMessageGroups, settled -> observer.deleted(queue, current, settled))))
+                                queue, current, rule, settled -> observer.deleted(queue, current, settled)))
                 .whenComplete((settled, failure) -> {
-                    if (queue.isFifo()) {
-                        receivers.notifyOtherServers(queue.primary().id());
+                    if (queue.isFifo()) { // the next message of each message group is free
+                        receivers.wake(queue, queue.primary(), startedAt);
                     }
                 });
     }
@@ -225,20 +205,12 @@ public class MessageService {
                 .whenComplete((settled, failure) -> {
                     long now = clocks.now(queue.account());
                     for (VisibilityChange change : changes) {
-                        long timeout = change.timeoutMillis();
-                        scheduleWakeup(queue, change.receipt(), timeout == 0 ? startedAt : now + timeout);
+                        long visibleAt = change.timeoutMillis() == 0 ? startedAt : now + change.timeoutMillis();
+                        Receipt receipt = change.receipt();
+                        queue.consumerGroup(receipt.consumerGroupId())
+                                .ifPresent(group -> receivers.wakeAt(queue, group, receipt.bucket(), visibleAt));
                     }
                 });
-    }
-
-    private void scheduleWakeup(Queue queue, Receipt receipt, long visibleAt) {
-        receivers.scheduleWakeup(receipt.consumerGroupId(), receipt.bucket(), visibleAt);
-        if (queue.allConsumerGroups().size() > 1) {
-            queue.consumerGroup(receipt.consumerGroupId())
-                    .flatMap(queue::deadLetterGroup)
-                    .ifPresent(deadLetterGroup ->
-                            receivers.scheduleWakeup(deadLetterGroup.id(), receipt.bucket(), visibleAt));
-        }
     }
 
     private <T> CompletableFuture<List<Settled>> settle(
@@ -351,7 +323,7 @@ public class MessageService {
         return store.deadLetter(queue, consumerGroup, deadLetterGroup.get(), maxReceiveCount)
                 .thenApply(moved -> {
                     if (moved > 0) {
-                        receivers.wake(deadLetterGroup.get().id(), startedAt);
+                        receivers.wake(queue, deadLetterGroup.get(), startedAt);
                     }
                     return moved;
                 });

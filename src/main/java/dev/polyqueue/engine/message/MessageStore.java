@@ -4,6 +4,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +18,15 @@ public interface MessageStore {
      * {@link dev.polyqueue.engine.QueueChangedException} if one of the queues is outdated.
      *
      * @param queues the queues of the messages, and any others that must be up to date; at least one
-     * @param joint a further write for the same transaction, or null. If it is refused, the result is empty and the
-     *     listener is not called
+     * @param joint a further write for the same transaction, or null. If it is refused, the result is empty and
+     *     {@code onCommit} is not called
+     * @param onCommit see {@link DeliveryStore}
      */
     CompletableFuture<List<SentMessage>> send(
             List<Queue> queues,
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
-            WriteListener<List<SentMessage>> listener);
+            Consumer<List<SentMessage>> onCommit);
 
     /** Repeats an earlier receive of a FIFO queue if there was one with the same attempt ID. */
     CompletableFuture<Attempt> repeatAttempt(

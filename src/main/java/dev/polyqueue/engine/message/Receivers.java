@@ -10,23 +10,34 @@ import dev.polyqueue.engine.time.Alarms;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Pacing;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * All receivers that currently want messages, by consumer group. A waiting receiver holds no thread and no connection.
- * It is woken by a send on this server, by an alarm when the next hidden message becomes visible, or by a notification
- * or a poll if another server has stored a message.
+ * Keeps this server's {@link WaitList}s, and wakes them. A waiting receiver holds no thread and no database connection.
+ * It is woken:
+ *
+ * <ul>
+ *   <li>after a commit that has made messages visible, by {@link #wake} or {@link #wakeAt};
+ *   <li>by its list's alarm, when a hidden message becomes visible;
+ *   <li>by a notification from another server, or by {@link #poll} if that was lost;
+ *   <li>when its queue changes, or its account's clock is moved.
+ * </ul>
  */
 @Component
 public final class Receivers implements QueueListener {
@@ -35,20 +46,16 @@ public final class Receivers implements QueueListener {
     private static final Pacing FULL_POLL_PACING =
             Pacing.times(50).atLeast(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(20));
 
-    private record ChannelKey(int consumerGroupId, Channel channel) {}
-
     private final MessageStore store;
-    private final DeliveryStore deliveryStore;
     private final QueueCache queues;
     private final DeadLetterGuard guard;
     private final Wakeups wakeups;
-    private final Alarms alarms;
     private final Clocks clocks;
-    private final MessageObserver observer;
-    /** The receivers that accept any channel, by consumer group ID. */
-    private final Map<Integer, ConsumerGroupReceivers> groups = new ConcurrentHashMap<>();
-    /** Receivers that want one channel. */
-    private final Map<ChannelKey, ConsumerGroupReceivers> byChannel = new ConcurrentHashMap<>();
+    private final Executor executor;
+    private final WaitList.Context context;
+
+    /** By queue ID. Receivers are added, and lists removed, inside {@code compute}, so no removed list gets one. */
+    private final Map<Long, Map<WaitList.Key, WaitList>> listsByQueue = new ConcurrentHashMap<>();
 
     /** The paused accounts, each with the number of callers that have paused it. */
     private final Map<String, Integer> paused = new ConcurrentHashMap<>();
@@ -64,20 +71,19 @@ public final class Receivers implements QueueListener {
             Wakeups wakeups,
             Alarms alarms,
             Clocks clocks,
-            MessageObserver observer) {
+            MessageObserver observer,
+            @Qualifier("applicationTaskExecutor") Executor executor) {
         this.store = store;
-        this.deliveryStore = deliveryStore;
-        this.wakeups = wakeups;
         this.queues = queues;
         this.guard = guard;
-        this.alarms = alarms;
+        this.wakeups = wakeups;
         this.clocks = clocks;
-        this.observer = observer;
-        clocks.onChange(changed -> all().filter(
-                        receivers -> changed.test(receivers.queue().account()))
-                .forEach(ConsumerGroupReceivers::wake));
-        wakeups.onMessagesAvailable(
-                consumerGroupId -> receiversOf(consumerGroupId).forEach(ConsumerGroupReceivers::wake));
+        this.executor = executor;
+        this.context = new WaitList.Context(
+                store, deliveryStore, observer, alarms, clocks, paused::containsKey, () -> draining, this);
+        clocks.onChange(changed ->
+                all().filter(list -> changed.test(list.queue().account())).forEach(WaitList::wake));
+        wakeups.onMessagesAvailable(queueId -> listsOf(queueId).forEach(WaitList::wake));
     }
 
     /**
@@ -86,12 +92,19 @@ public final class Receivers implements QueueListener {
      * that clients back off.
      */
     public CompletableFuture<List<Delivery>> add(Receive receive) {
-        long realNow = clocks.service().now(); // read first, so that its deadline is never the later one
-        long now = clocks.now(receive.queue().account());
         boolean noRoom = receive.waitMillis() > 0 && !receive.caller().mayWait();
-        Receiver receiver = new Receiver(receive, draining || noRoom ? 0 : receive.waitMillis(), now, realNow);
-        add(receiver, receive.queue(), receive.consumerGroup());
-        return noRoom ? receiver.future().thenApply(Receivers::throttleIfEmpty) : receiver.future();
+        WaitList.Key key = new WaitList.Key(receive.consumerGroup().name(), receive.channel());
+        CompletableFuture<List<Delivery>> answer = new CompletableFuture<>();
+        AtomicReference<WaitList> joined = new AtomicReference<>();
+        listsByQueue.compute(receive.queue().id(), (id, known) -> {
+            Map<WaitList.Key, WaitList> lists = known == null ? new ConcurrentHashMap<>() : known;
+            WaitList list = lists.computeIfAbsent(key, absent -> new WaitList(receive.queue(), key, context));
+            list.add(receive, noRoom ? 0 : receive.waitMillis(), answer);
+            joined.set(list);
+            return lists;
+        });
+        Objects.requireNonNull(joined.get()).claimIfDue();
+        return noRoom ? answer.thenApply(Receivers::throttleIfEmpty) : answer;
     }
 
     private static List<Delivery> throttleIfEmpty(List<Delivery> deliveries) {
@@ -101,56 +114,136 @@ public final class Receivers implements QueueListener {
         return deliveries;
     }
 
-    /** Frees the connections of clients that have left. Claims check for themselves, so this is not urgent. */
-    @Scheduled(fixedDelay = 2_000)
-    public void endAbandonedWaits() {
-        all().forEach(ConsumerGroupReceivers::endAbandonedWaits);
+    /**
+     * Wakes a consumer group's receivers, on all servers. Call it after the commit.
+     *
+     * @param since the earliest time at which the committed messages became visible, in epoch milliseconds
+     */
+    public void wake(Queue queue, ConsumerGroup consumerGroup, long since) {
+        listsOf(queue.id()).stream()
+                .filter(list -> list.key().consumerGroup().equals(consumerGroup.name()))
+                .forEach(list -> list.wake(since));
+        wakeups.notifyMessagesAvailable(queue.id());
     }
 
-    /** Wakes the consumer group's receivers, on all servers, for a message that becomes visible at the given time. */
-    public void scheduleWakeup(int consumerGroupId, int bucket, long visibleAt) {
-        scheduleLocalWakeup(consumerGroupId, bucket, visibleAt);
-        notifyOtherServers(consumerGroupId);
-    }
-
-    /** Like {@link #scheduleWakeup}, but only on this server. */
-    void scheduleLocalWakeup(int consumerGroupId, int bucket, long visibleAt) {
-        ConsumerGroupReceivers group = groups.get(consumerGroupId);
-        if (group != null) {
-            group.scheduleWakeup(visibleAt);
+    /** Like {@link #wake}, for one message whose bucket and visibility time are known. That time may be in the future. */
+    void wakeAt(Queue queue, ConsumerGroup consumerGroup, int bucket, long visibleAt) {
+        for (WaitList list : listsOf(queue.id())) {
+            Channel channel = list.key().channel();
+            if (list.key().consumerGroup().equals(consumerGroup.name())
+                    && (channel == null || channel.bucket() == bucket)) {
+                list.wakeAt(visibleAt);
+            }
         }
-        if (!byChannel.isEmpty()) {
-            byChannel.forEach((single, receivers) -> {
-                if (single.consumerGroupId == consumerGroupId && single.channel.bucket() == bucket) {
-                    receivers.scheduleWakeup(visibleAt);
-                }
-            });
-        }
+        wakeups.notifyMessagesAvailable(queue.id());
     }
 
     /**
-     * Wakes the consumer group's receivers, on all servers, because messages may have become visible at the given time
-     * or later.
+     * Polls for the messages of all waiting receivers, in case a notification was lost. It finds those that are visible
+     * or will be within two seconds. Most polls look back only that far too, because older parts of the index may be
+     * full of dead entries.
      */
-    public void wake(int consumerGroupId, long since) {
-        wakeLocal(consumerGroupId, since);
-        notifyOtherServers(consumerGroupId);
+    @Scheduled(fixedDelay = 500)
+    public void poll() {
+        // A receive that looked up its queue before a purge may have arrived after it.
+        all().filter(list -> list.size() > 0)
+                .forEach(list -> queues.cached(list.queue().key()).ifPresent(this::changed));
+        all().filter(list -> list.size() > 0
+                        && list.queue()
+                                .consumerGroup(list.key().consumerGroup())
+                                .orElseThrow()
+                                .isDeadLetterGroup())
+                .forEach(WaitList::wake);
+        List<WaitList> waiting = all().filter(list -> list.size() > 0).toList();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        long startedAt = System.nanoTime();
+        boolean fullPoll = startedAt - fullPollDue >= 0;
+        List<VisibilityWindow> windows = waiting.stream()
+                .map(list -> {
+                    long now = clocks.now(list.queue().account());
+                    return list.window(fullPoll ? 0 : now - RECENT_MILLIS, now + RECENT_MILLIS);
+                })
+                .toList();
+        store.nextVisible(windows).thenAccept(next -> {
+            for (int i = 0; i < next.size(); i++) {
+                waiting.get(i).wakeAt(next.get(i));
+            }
+            if (fullPoll) {
+                fullPollDue = startedAt + FULL_POLL_PACING.pauseNanos(System.nanoTime() - startedAt);
+            }
+        });
     }
 
-    /** Like {@link #wake}, but only on this server. */
-    void wakeLocal(int consumerGroupId, long since) {
-        receiversOf(consumerGroupId).forEach(receivers -> receivers.wake(since));
+    /** Frees the connections of clients that have left, and forgets idle lists. Claims check for themselves. */
+    @Scheduled(fixedDelay = 2_000)
+    public void endAbandonedWaits() {
+        all().forEach(list -> {
+            list.endAbandonedWaits();
+            closeIf(list, WaitList::isIdle);
+        });
     }
 
-    /** Wakes the consumer group's receivers on other servers. Must be called after the commit. */
-    void notifyOtherServers(int consumerGroupId) {
-        wakeups.notifyMessagesAvailable(consumerGroupId);
+    /** Ends all current and future waits, because the server is about to stop. */
+    public void drain() {
+        draining = true;
+        all().forEach(WaitList::endExpiredWaits);
+    }
+
+    /** Passes a changed queue on to its receivers, and fails those whose consumer group no longer exists. */
+    @Override
+    public void changed(Queue queue) {
+        for (WaitList list : listsOf(queue.id())) {
+            if (queue.consumerGroup(list.key().consumerGroup()).isPresent()) {
+                list.follow(queue);
+                list.claimIfDue();
+            } else {
+                closeIf(list, outdated -> outdated.queue().version() < queue.version());
+            }
+        }
+    }
+
+    @Override
+    public void consumerGroupsReplaced(Queue before, Queue after) {
+        if (before.id() == after.id()) {
+            changed(after);
+        } else {
+            deleted(before);
+        }
+    }
+
+    /** Fails the receivers of a deleted queue. */
+    @Override
+    public void deleted(Queue queue) {
+        listsOf(queue.id()).forEach(list -> closeIf(list, any -> true));
+    }
+
+    /** Applies the changes of other servers to the queues that have receivers on this server. */
+    @Override
+    public void someChanged() {
+        all().map(WaitList::queue)
+                .forEach(known -> queues.find(known.key())
+                        .filter(current -> current.id() == known.id())
+                        .ifPresentOrElse(this::changed, () -> deleted(known)));
+    }
+
+    private void closeIf(WaitList list, Predicate<WaitList> condition) {
+        AtomicBoolean removed = new AtomicBoolean();
+        listsByQueue.computeIfPresent(list.queue().id(), (id, lists) -> {
+            removed.set(condition.test(list) && lists.remove(list.key(), list));
+            return lists.isEmpty() ? null : lists;
+        });
+        if (removed.get()) {
+            list.close();
+        }
     }
 
     /** Completes when the account's waiting receivers have the messages that are visible now. */
     public CompletableFuture<?> serve(String account) {
-        return CompletableFuture.allOf(
-                ofAccount(account).map(ConsumerGroupReceivers::serve).toArray(CompletableFuture[]::new));
+        CompletableFuture<?> served =
+                CompletableFuture.allOf(ofAccount(account).map(WaitList::serve).toArray(CompletableFuture[]::new));
+        return served.isDone() ? served : served.thenRunAsync(() -> {}, executor); // off the writer's thread
     }
 
     /**
@@ -168,195 +261,30 @@ public final class Receivers implements QueueListener {
 
     private void resume(String account) {
         if (paused.computeIfPresent(account, (key, callers) -> callers > 1 ? callers - 1 : null) == null) {
-            ofAccount(account).forEach(receivers -> receivers.wake(0));
+            ofAccount(account).forEach(list -> list.wake(0));
         }
-    }
-
-    boolean isPaused(String account) {
-        return paused.containsKey(account);
     }
 
     /** A number that changes whenever this server delivers a message of an account. */
     public long deliveries(String account) {
-        return ofAccount(account).mapToLong(ConsumerGroupReceivers::deliveries).sum();
-    }
-
-    private Stream<ConsumerGroupReceivers> ofAccount(String account) {
-        return all().filter(receivers -> receivers.queue().account().equals(account));
-    }
-
-    /** Fails the waiting receivers of a deleted queue. */
-    @Override
-    public void deleted(Queue queue) {
-        for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
-
-            receiversOf(consumerGroup.id()).forEach(gone -> {
-                forget(gone);
-                gone.close();
-            });
-        }
-    }
-
-    /** Passes a changed queue on to its waiting receivers. */
-    @Override
-    public void changed(Queue queue) {
-        for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
-
-            receiversOf(consumerGroup.id()).forEach(receivers -> receivers.updateQueue(queue));
-        }
-    }
-
-    /**
-     * Moves waiting receivers to the new IDs of their consumer groups, as after a purge. Fails the receivers of a
-     * consumer group that no longer exists.
-     */
-    @Override
-    public void consumerGroupsReplaced(Queue before, Queue after) {
-        for (ConsumerGroup consumerGroup : before.allConsumerGroups()) {
-            Optional<ConsumerGroup> current = after.consumerGroup(consumerGroup.name());
-            if (current.isEmpty() || current.get().id() != consumerGroup.id()) {
-
-                receiversOf(consumerGroup.id()).forEach(old -> {
-                    forget(old);
-                    if (current.isPresent()) {
-                        old.retire(receiver -> add(receiver, after, current.get()));
-                    } else {
-                        old.close();
-                    }
-                });
-            }
-        }
-    }
-
-    /** Applies the changes of other servers to queues that have receivers on this server. */
-    @Override
-    public void someChanged() {
-        all().forEach(receivers -> {
-            Queue before = receivers.queue();
-            Optional<Queue> current = queues.find(before.key()).filter(queue -> queue.id() == before.id());
-            if (current.isEmpty()
-                    || current.get()
-                            .consumerGroup(receivers.consumerGroup().name())
-                            .isEmpty()) {
-                forget(receivers);
-                receivers.close();
-            } else {
-                follow(before, current.get());
-            }
-        });
-    }
-
-    private void follow(Queue before, Queue current) {
-        consumerGroupsReplaced(before, current);
-        if (current.version() > before.version()) {
-            changed(current);
-        }
-    }
-
-    /**
-     * Moves receivers that are waiting on an outdated consumer group ID. A receive that looked up its queue before a
-     * purge can arrive after the others were moved, and would never get a message. The cache is enough, because any
-     * send puts the current queue there.
-     */
-    private void catchUp(ConsumerGroupReceivers receivers) {
-        Queue known = receivers.queue();
-        queues.cached(known.key())
-                .filter(current -> current.id() == known.id() && current.version() > known.version())
-                .ifPresent(current -> follow(known, current));
-    }
-
-    /**
-     * Polls for messages in all consumer groups with waiting receivers, in case a notification was lost. It finds
-     * messages that are visible or will be within two seconds. Most polls look back only that far too, because older
-     * parts of the index may be full of dead entries.
-     *
-     * <p>It also forgets consumer groups that have had no receivers for a minute.
-     */
-    @Scheduled(fixedDelay = 500)
-    public void poll() {
-        all().filter(receivers -> receivers.waiting() > 0).forEach(this::catchUp);
-        List<ConsumerGroupReceivers> waiting = new ArrayList<>();
-        all().forEach(receivers -> {
-            if (receivers.waiting() > 0 && receivers.consumerGroup().isDeadLetterGroup()) {
-                receivers.wake(); // messages move to a dead-letter group only during a claim on it
-            } else if (receivers.waiting() > 0) {
-                waiting.add(receivers);
-            } else if (receivers.retireIfIdle()) {
-                forget(receivers);
-            }
-        });
-        if (!waiting.isEmpty()) {
-            long startedAt = System.nanoTime();
-            boolean fullPoll = startedAt - fullPollDue >= 0;
-            List<VisibilityWindow> windows = waiting.stream()
-                    .map(receivers -> receivers.window(fullPoll ? Long.MAX_VALUE : RECENT_MILLIS, RECENT_MILLIS))
-                    .toList();
-            store.nextVisible(windows).thenAccept(next -> {
-                for (int i = 0; i < next.size(); i++) {
-                    waiting.get(i).polled(next.get(i));
-                }
-                if (fullPoll) {
-                    fullPollDue = startedAt + FULL_POLL_PACING.pauseNanos(System.nanoTime() - startedAt);
-                }
-            });
-        }
-    }
-
-    /** Ends all current and future waits without messages, because the server is about to stop. */
-    public void drain() {
-        draining = true;
-        all().forEach(ConsumerGroupReceivers::drain);
-    }
-
-    MessageObserver observer() {
-        return observer;
-    }
-
-    /** Whether no receiver may wait any more. */
-    boolean isDraining() {
-        return draining;
+        return ofAccount(account).mapToLong(WaitList::deliveredCount).sum();
     }
 
     /** The number of waiting receivers. */
     public int waiting() {
-        return all().mapToInt(ConsumerGroupReceivers::waiting).sum();
+        return all().mapToInt(WaitList::size).sum();
     }
 
-    /** The requests that wait for messages of a queue now. */
+    /** The requests that are waiting for a queue's messages. */
     public List<Receive> waiting(Queue queue) {
-        return queue.allConsumerGroups().stream()
-                .flatMap(consumerGroup -> receiversOf(consumerGroup.id()))
-                .flatMap(receivers -> receivers.requests().stream())
+        return listsOf(queue.id()).stream()
+                .flatMap(list -> list.requests().stream())
                 .toList();
     }
 
-    /** The requests that wait for messages of an account now. */
+    /** The requests that are waiting for an account's messages. */
     public List<Receive> waitingIn(String account) {
-        return ofAccount(account)
-                .flatMap(receivers -> receivers.requests().stream())
-                .toList();
-    }
-
-    private void add(Receiver receiver, Queue queue, ConsumerGroup consumerGroup) {
-        while (!receiversFor(queue, consumerGroup, receiver.request().channel()).add(receiver, queue, consumerGroup)) {
-            Thread.onSpinWait(); // the consumer group receivers were just retired: look them up again
-        }
-    }
-
-    private ConsumerGroupReceivers receiversFor(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        if (channel != null) {
-            return byChannel.computeIfAbsent(
-                    new ChannelKey(consumerGroup.id(), channel),
-                    single -> create(queue, consumerGroup, single.channel));
-        }
-        ConsumerGroupReceivers known = groups.get(consumerGroup.id());
-        return known != null
-                ? known
-                : groups.computeIfAbsent(consumerGroup.id(), id -> create(queue, consumerGroup, null));
-    }
-
-    private ConsumerGroupReceivers create(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return new ConsumerGroupReceivers(queue, consumerGroup, channel, this, store, deliveryStore, alarms, clocks);
+        return ofAccount(account).flatMap(list -> list.requests().stream()).toList();
     }
 
     /** Where a claim moves dead letters; null if it moves none. May block, like {@link DeadLetterTarget#of}. */
@@ -366,23 +294,15 @@ public final class Receivers implements QueueListener {
         return target != null && guard.allows(queue, target.queue()) ? target : null;
     }
 
-    private void forget(ConsumerGroupReceivers receivers) {
-        groups.remove(receivers.consumerGroupId(), receivers);
-        byChannel.values().remove(receivers);
+    private Collection<WaitList> listsOf(long queueId) {
+        return listsByQueue.getOrDefault(queueId, Map.of()).values();
     }
 
-    private Stream<ConsumerGroupReceivers> all() {
-        return Stream.concat(groups.values().stream(), byChannel.values().stream());
+    private Stream<WaitList> ofAccount(String account) {
+        return all().filter(list -> list.queue().account().equals(account));
     }
 
-    private Stream<ConsumerGroupReceivers> receiversOf(int consumerGroupId) {
-        ConsumerGroupReceivers group = groups.get(consumerGroupId);
-        Stream<ConsumerGroupReceivers> any = group == null ? Stream.empty() : Stream.of(group);
-        return byChannel.isEmpty()
-                ? any
-                : Stream.concat(
-                        any,
-                        byChannel.values().stream()
-                                .filter(receivers -> receivers.consumerGroupId() == consumerGroupId));
+    private Stream<WaitList> all() {
+        return listsByQueue.values().stream().flatMap(lists -> lists.values().stream());
     }
 }

@@ -1,9 +1,9 @@
 package dev.polyqueue.engine.queue;
 
-import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 
 /**
- * Notifies other servers that a consumer group has messages to receive, or that a queue has changed. Notifications are
+ * Notifies other servers that a queue has messages to receive, or that it has changed. Notifications are
  * only hints: they may be late or lost, so waiting receivers also poll.
  */
 public interface Wakeups {
@@ -12,13 +12,13 @@ public interface Wakeups {
     Wakeups NONE = new Wakeups() {};
 
     /**
-     * Tells other servers that a consumer group has messages to receive. Returns immediately; notifications are sent in
+     * Tells other servers that a queue has messages to receive. Returns immediately; notifications are sent in
      * batches.
      */
-    default void notifyMessagesAvailable(int consumerGroupId) {}
+    default void notifyMessagesAvailable(long queueId) {}
 
-    /** Registers a listener for the IDs of consumer groups in which another server has reported messages. */
-    default void onMessagesAvailable(IntConsumer listener) {}
+    /** Registers a listener for the IDs of queues in which another server has reported messages. */
+    default void onMessagesAvailable(LongConsumer listener) {}
 
     /** Tells other servers that a queue has changed. Returns immediately. */
     default void notifyQueuesChanged() {}

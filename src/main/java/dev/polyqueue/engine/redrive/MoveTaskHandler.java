@@ -77,7 +77,7 @@ class MoveTaskHandler implements TaskHandler<MoveTaskEntity> {
                 .move((int) Math.min(MAX_PER_STEP, allowance));
         if (!step.moved().isEmpty()) {
             commitOrder.afterCommit(() -> observer.moved(source, step.moved()));
-            destinations.found().forEach(queue -> context.wakeAfterCommit(queue.primary(), now));
+            destinations.found().forEach(queue -> context.wakeAfterCommit(queue, queue.primary(), now));
         }
         if (step.last()) {
             entity.end(step.failure() == null ? Status.COMPLETED : Status.FAILED, step.failure());

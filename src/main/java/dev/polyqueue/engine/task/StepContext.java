@@ -5,17 +5,17 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the queues that a step uses and the receivers to wake, for {@link TaskRunner} to handle afterwards. */
 public final class StepContext {
 
+    private record WakeUp(Queue queue, ConsumerGroup consumerGroup, long since) {}
+
     private final QueueCache queues;
     private final List<Destinations> lookups = new ArrayList<>();
-    private final Map<Integer, Long> wakeupsByConsumerGroup = new HashMap<>();
+    private final List<WakeUp> wakeUps = new ArrayList<>();
 
     StepContext(QueueCache queues) {
         this.queues = queues;
@@ -33,12 +33,12 @@ public final class StepContext {
     }
 
     /** Wakes the waiting receivers of a consumer group once the step has committed. */
-    public void wakeAfterCommit(ConsumerGroup consumerGroup, long now) {
-        wakeupsByConsumerGroup.put(consumerGroup.id(), now);
+    public void wakeAfterCommit(Queue queue, ConsumerGroup consumerGroup, long now) {
+        wakeUps.add(new WakeUp(queue, consumerGroup, now));
     }
 
     void wake(Receivers receivers) {
-        wakeupsByConsumerGroup.forEach(receivers::wake);
+        wakeUps.forEach(each -> receivers.wake(each.queue, each.consumerGroup, each.since));
     }
 
     /** Evicts the step's queues from the cache, because one of them is outdated. */

@@ -72,6 +72,15 @@ public final class Alarms implements AutoCloseable {
             }
         }
 
+        /** Unsets the alarm. */
+        public synchronized void cancel() {
+            setFor = Long.MAX_VALUE;
+            pending.remove(this);
+            if (scheduled != null) {
+                scheduled.cancel(false);
+            }
+        }
+
         private synchronized void schedule() {
             if (scheduled != null) {
                 scheduled.cancel(false);

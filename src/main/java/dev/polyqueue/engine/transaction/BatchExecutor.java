@@ -10,7 +10,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -219,8 +217,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
         private void run(Batch<J> batch) {
             List<J> jobs = failExpiredOrUnreachable(batch.jobs());
-            RuntimeException failure =
-                    jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout(), batch.takeWaiting()));
+            RuntimeException failure = jobs.isEmpty() ? null : attempt(new Batch<>(jobs, batch.lockTimeout()));
             boolean again = failure != null && !closed && shouldRetry(jobs, failure);
             if (again) {
                 jobs.forEach(Job::rolledBack);
@@ -240,7 +237,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             }
         }
 
-        final List<J> failExpiredOrUnreachable(List<J> jobs) {
+        private List<J> failExpiredOrUnreachable(List<J> jobs) {
             long oldest = System.nanoTime() - timeouts.request().toNanos();
             List<J> runnable = new ArrayList<>(jobs.size());
             for (J job : jobs) {
@@ -291,19 +288,15 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         }
 
         /** Removes as many jobs as fit into a batch. */
-        final List<J> take(Deque<J> queue, Predicate<J> condition) {
+        final List<J> take(Deque<J> queue) {
             List<J> jobs = new ArrayList<>();
             int rows = 0;
             long bytes = 0;
-            for (Iterator<J> each = queue.iterator();
-                    each.hasNext() && rows < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES; ) {
-                J job = each.next();
-                if (condition.test(job)) {
-                    each.remove();
-                    jobs.add(job);
-                    rows += job.rows();
-                    bytes += job.bytes();
-                }
+            while (!queue.isEmpty() && rows < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES) {
+                J job = queue.remove();
+                jobs.add(job);
+                rows += job.rows();
+                bytes += job.bytes();
             }
             return jobs;
         }
@@ -327,11 +320,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         @Override
         @Nullable
         Batch<J> nextBatch() {
-            return waiting.isEmpty() ? null : new Batch<>(take(waiting, job -> true), null, this::takeWaiting);
-        }
-
-        private List<J> takeWaiting(Predicate<J> condition) {
-            return failExpiredOrUnreachable(locked(() -> take(waiting, condition)));
+            return waiting.isEmpty() ? null : new Batch<>(take(waiting), null);
         }
 
         @Override
@@ -370,7 +359,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             Deque<J> queue = setAside.values().iterator().next();
             // The keys share the lock timeout, so that each gets its turn soon, however many are locked.
             return new Batch<>(
-                    queue.element().mustRunAlone ? List.of(queue.remove()) : take(queue, job -> true),
+                    queue.element().mustRunAlone ? List.of(queue.remove()) : take(queue),
                     timeouts.lock().dividedBy(setAside.size()));
         }
 

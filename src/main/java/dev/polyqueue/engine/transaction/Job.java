@@ -25,7 +25,7 @@ public abstract class Job<T> {
 
     /**
      * @param key the ID of its queue or topic. Of two jobs with the same key, the later one never runs in an earlier
-     *     batch, except by {@link Batch#admit}
+     *     batch
      */
     protected Job(long key) {
         this.key = key;

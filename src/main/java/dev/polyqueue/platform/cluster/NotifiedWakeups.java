@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.postgresql.PGConnection;
@@ -35,9 +35,9 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(NotifiedWakeups.class);
     static final String CHANNEL = "polyqueue";
-    private static final int GROUPS_PER_NOTICE = 500;
-    /** The payload that announces a change to queues. Any other number is a consumer group ID. */
-    private static final int QUEUES = 0;
+    private static final int IDS_PER_NOTICE = 350; // a payload has less than 8,000 bytes
+    /** The payload that announces a change to queues. Any other number is a queue ID. */
+    private static final long QUEUES = 0;
 
     private static final int LISTEN_MILLIS = 1_000;
     private static final long THROTTLE_MILLIS = 10;
@@ -58,9 +58,9 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     private final JdbcClient jdbc;
     private final TransactionOperations transactions;
     private final String serverNumber;
-    private final Set<Integer> unsent = ConcurrentHashMap.newKeySet();
+    private final Set<Long> unsent = ConcurrentHashMap.newKeySet();
     private final Semaphore pending = new Semaphore(0);
-    private final List<IntConsumer> listeners = new CopyOnWriteArrayList<>();
+    private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> queueListeners = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
@@ -76,18 +76,18 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
     }
 
     @Override
-    public void notifyMessagesAvailable(int consumerGroupId) {
-        enqueue(consumerGroupId);
+    public void notifyMessagesAvailable(long queueId) {
+        enqueue(queueId);
     }
 
-    private void enqueue(int payload) {
+    private void enqueue(long payload) {
         if (unsent.add(payload)) {
             pending.release();
         }
     }
 
     @Override
-    public void onMessagesAvailable(IntConsumer listener) {
+    public void onMessagesAvailable(LongConsumer listener) {
         listeners.add(listener);
     }
 
@@ -137,10 +137,10 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
         while (!closed) {
             pending.acquire();
             pending.drainPermits();
-            List<Integer> groups = take();
-            if (!groups.isEmpty()) {
+            List<Long> ids = take();
+            if (!ids.isEmpty()) {
                 String notice =
-                        groups.stream().map(String::valueOf).collect(Collectors.joining(",", serverNumber + ":", ""));
+                        ids.stream().map(String::valueOf).collect(Collectors.joining(",", serverNumber + ":", ""));
                 transactions.executeWithoutResult(status -> jdbc.sql("SELECT pg_notify(?, ?)")
                         .params(CHANNEL, notice)
                         .query(row -> {}));
@@ -149,16 +149,16 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
         }
     }
 
-    private List<Integer> take() {
-        List<Integer> groups = new ArrayList<>();
-        for (Iterator<Integer> each = unsent.iterator(); each.hasNext() && groups.size() < GROUPS_PER_NOTICE; ) {
-            groups.add(each.next());
+    private List<Long> take() {
+        List<Long> ids = new ArrayList<>();
+        for (Iterator<Long> each = unsent.iterator(); each.hasNext() && ids.size() < IDS_PER_NOTICE; ) {
+            ids.add(each.next());
             each.remove();
         }
         if (!unsent.isEmpty()) {
             pending.release();
         }
-        return groups;
+        return ids;
     }
 
     private void receiveNotifications() throws SQLException {
@@ -182,8 +182,8 @@ final class NotifiedWakeups implements Wakeups, AutoCloseable {
         if (colon < 0 || notice.substring(0, colon).equals(serverNumber)) {
             return;
         }
-        for (String group : notice.substring(colon + 1).split(",")) {
-            int id = Integer.parseInt(group);
+        for (String number : notice.substring(colon + 1).split(",")) {
+            long id = Long.parseLong(number);
             if (id == QUEUES) {
                 queueListeners.forEach(Runnable::run);
             } else {

@@ -85,24 +85,6 @@ class BatchExecutorTest {
     }
 
     @Test
-    void anAdmittedJobThatFailsDoesNotFailTheBatchThatItJoined() {
-        failures.put("admitted", "22000");
-        gate.acquireUninterruptibly();
-        NamedJob running = submit(new NamedJob(1, "running"));
-        await().until(gate::hasQueuedThreads);
-        NamedJob overtaken = submit(new NamedJob(1, "overtaken"));
-        NamedJob admitted = submit(new NamedJob(1, "admitted"));
-
-        gate.release();
-
-        assertFails(admitted);
-        assertSucceeds(running);
-        assertSucceeds(overtaken);
-        assertThat(attempts.get(1)).startsWith("running", "admitted");
-        assertThat(committed).containsExactly("running", "overtaken");
-    }
-
-    @Test
     void aJobThatNeverGetsItsLockFailsAfterTheTimeout() {
         executor.close();
         executor = executor(Duration.ofMillis(100));
@@ -171,7 +153,6 @@ class BatchExecutorTest {
         }
         gate.acquireUninterruptibly();
         gate.release();
-        batch.admit(job -> job.name.equals("admitted"));
         for (NamedJob job : batch.jobs()) {
             fail(failures.get(job.name));
             job.setResult(job.name);

@@ -1,11 +1,9 @@
 package dev.polyqueue.admin.testtools.fault;
 
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
-import dev.polyqueue.engine.EngineException;
-import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Channel;
-import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -14,7 +12,6 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
@@ -25,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultyDeliveryStore implements DeliveryStore {
 
-    /** A listener for internal calls, whose results must not be reported as the client's. */
-    static final WriteListener<List<Settled>> UNREPORTED = settled -> {};
+    /** A callback for internal calls, whose results must not be reported as the client's. */
+    static final Consumer<List<Settled>> UNREPORTED = settled -> {};
 
     private final DeliveryStore store;
     private final Faults faults;
@@ -57,31 +55,29 @@ final class FaultyDeliveryStore implements DeliveryStore {
     }
 
     @Override
-    public void claim(Claim claim) {
-        if (claim.queue().isFifo() || duplicates.isEmpty() && late.isEmpty() && !faults.mayHitMessages()) {
-            store.claim(claim);
-            return;
+    public CompletableFuture<ClaimResult> claim(
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            Supplier<@Nullable ClaimRequest> request,
+            Consumer<ClaimResult> onCommit) {
+        if (queue.isFifo() || duplicates.isEmpty() && late.isEmpty() && !faults.mayHitMessages()) {
+            return store.claim(queue, consumerGroup, request, onCommit);
         }
-        ClaimRequest request = claim.request();
-        if (request != null) {
-            claim(claim, request).whenComplete((deliveriesByReceiver, failure) -> {
-                if (deliveriesByReceiver != null) {
-                    claim.committed(deliveriesByReceiver);
-                    claim.claimed(deliveriesByReceiver);
-                } else {
-                    claim.failed(
-                            EngineException.causeOf(failure) instanceof EngineException known
-                                    ? known
-                                    : new StoreUnavailableException(failure));
-                }
-            });
+        ClaimRequest wanted = request.get();
+        if (wanted == null) {
+            return CompletableFuture.completedFuture(ClaimResult.empty(null));
         }
+        return claim(wanted).thenApply(deliveriesByReceiver -> {
+            ClaimResult result = ClaimResult.of(deliveriesByReceiver);
+            onCommit.accept(result);
+            return result;
+        });
     }
 
-    private CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
+    private CompletableFuture<List<List<Delivery>>> claim(ClaimRequest request) {
         List<Delivery> again = duplicates.take(request);
         return again.isEmpty()
-                ? late.claim(claim, request).thenApply(deliveriesByReceiver -> repeat(deliveriesByReceiver, request))
+                ? late.claim(request).thenApply(deliveriesByReceiver -> repeat(deliveriesByReceiver, request))
                 : CompletableFuture.completedFuture(List.of(again));
     }
 
@@ -94,22 +90,22 @@ final class FaultyDeliveryStore implements DeliveryStore {
             if (fault != null) {
                 duplicates.add(fault, request.queue().account(), deliveries);
                 faults.delivered(fault, deliveries);
-                wake(request.consumerGroup().id(), fault.delay());
+                wake(request, fault.delay());
             }
         }
         return deliveriesByReceiver;
     }
 
     /** Wakes the waiting receivers after a delay, so that they get the messages that were held back. */
-    private void wake(int consumerGroupId, Duration delay) {
-        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
-                .execute(() -> receivers.get().wake(consumerGroupId, Long.MAX_VALUE));
+    private void wake(ClaimRequest request, Duration delay) {
+        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(() -> receivers.get().wake(request.queue(), request.consumerGroup(), Long.MAX_VALUE));
     }
 
     /** Deleting a duplicate also deletes the original, and succeeds even if the original is gone. */
     @Override
     public CompletableFuture<List<Settled>> delete(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener) {
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
         if (!duplicates.isEmpty()) {
             receipts.forEach(duplicates::settle);
         }
@@ -120,14 +116,14 @@ final class FaultyDeliveryStore implements DeliveryStore {
                         .filter(Objects::nonNull)
                         .toList();
         if (first.isEmpty()) {
-            return store.delete(queue, receipts, rule, listener);
+            return store.delete(queue, receipts, rule, onCommit);
         }
         return store.delete(queue, receipts, rule, UNREPORTED)
                 .thenCombine(store.delete(queue, first, ReceiptRule.ANY, UNREPORTED), (settled, others) -> {
                     List<Settled> all = IntStream.range(0, receipts.size())
                             .mapToObj(i -> duplicates.delete(receipts.get(i)) ? Settled.DONE : settled.get(i))
                             .toList();
-                    listener.committed(all);
+                    onCommit.accept(all);
                     return all;
                 });
     }
@@ -141,9 +137,9 @@ final class FaultyDeliveryStore implements DeliveryStore {
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener) {
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
         if (duplicates.isEmpty()) {
-            return store.changeVisibility(queue, changes, rule, listener);
+            return store.changeVisibility(queue, changes, rule, onCommit);
         }
         changes.stream()
                 .filter(change -> change.timeoutMillis() == 0)
@@ -162,7 +158,7 @@ final class FaultyDeliveryStore implements DeliveryStore {
             Iterator<Settled> next = settled.iterator();
             List<Settled> all =
                     again.stream().map(own -> own.orElseGet(next::next)).toList();
-            listener.committed(all);
+            onCommit.accept(all);
             return all;
         });
     }

@@ -1,17 +1,14 @@
 package dev.polyqueue.admin.testtools.fault;
 
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
-import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.queue.ConsumerGroup;
-import dev.polyqueue.engine.queue.Queue;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,7 +31,7 @@ final class LateMessages {
     /** How long to wait for a second message if the queue has only one. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
-    private static final Executor SOON = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
+    private static final Executor SOON = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
     /**
      * A message that is held back.
@@ -56,49 +53,15 @@ final class LateMessages {
         }
     }
 
-    /** A claim whose result comes to this class instead of going straight to the receivers. */
-    private record Part(Claim whole, ClaimRequest request, CompletableFuture<List<List<Delivery>>> deliveriesByReceiver)
-            implements Claim {
-
-        @Override
-        public Queue queue() {
-            return request.queue();
-        }
-
-        @Override
-        public ConsumerGroup consumerGroup() {
-            return request.consumerGroup();
-        }
-
-        /** Reports nothing, because no client has received the messages yet. */
-        @Override
-        public void committed(List<List<Delivery>> claimed) {}
-
-        @Override
-        public void claimed(List<List<Delivery>> claimed) {
-            deliveriesByReceiver.complete(claimed);
-        }
-
-        @Override
-        public void failed(RuntimeException failure) {
-            deliveriesByReceiver.completeExceptionally(failure);
-        }
-
-        @Override
-        public void deadLettered() {
-            whole.deadLettered();
-        }
-    }
-
     private final DeliveryStore store;
     private final Faults faults;
     private final Wakeup wakeup;
     private final List<Late> late = new CopyOnWriteArrayList<>();
 
-    /** Wakes the receivers of a consumer group after a delay. */
+    /** Wakes the receivers of a request's consumer group after a delay. */
     @FunctionalInterface
     interface Wakeup {
-        void wake(int consumerGroupId, Duration delay);
+        void wake(ClaimRequest request, Duration delay);
     }
 
     LateMessages(DeliveryStore store, Faults faults, Wakeup wakeup) {
@@ -124,44 +87,45 @@ final class LateMessages {
     }
 
     /** Claims messages of a standard queue, and returns one list for each receiver. */
-    CompletableFuture<List<List<Delivery>>> claim(Claim claim, ClaimRequest request) {
+    CompletableFuture<List<List<Delivery>>> claim(ClaimRequest request) {
         late.removeIf(Late::isVisibleAgain); // also cleans up after reset or deleted queues
         for (Late next : late) {
             if (next.fits(request) && late.remove(next)) {
-                return deliver(next.delivery, claim, request);
+                return deliver(next.delivery, request);
             }
         }
-        return faults.mayHit(Effect.REORDER, request) ? reorder(claim, request) : claimNow(claim, request);
+        return faults.mayHit(Effect.REORDER, request) ? reorder(request) : claimNow(request);
     }
 
-    private CompletableFuture<List<List<Delivery>>> claimNow(Claim claim, ClaimRequest request) {
-        CompletableFuture<List<List<Delivery>>> deliveriesByReceiver = new CompletableFuture<>();
-        store.claim(new Part(claim, request, deliveriesByReceiver));
-        return deliveriesByReceiver;
+    private CompletableFuture<List<List<Delivery>>> claimNow(ClaimRequest request) {
+        // Reports nothing, because no client has received the messages yet.
+        return store.claim(request.queue(), request.consumerGroup(), () -> request, unreported -> {})
+                .thenApply(ClaimResult::deliveriesByReceiver);
     }
 
-    private CompletableFuture<List<List<Delivery>>> reorder(Claim claim, ClaimRequest request) {
-        return claimNow(claim, first(request)).thenCompose(deliveriesByReceiver -> {
+    private CompletableFuture<List<List<Delivery>>> reorder(ClaimRequest request) {
+        return claimNow(first(request)).thenCompose(deliveriesByReceiver -> {
             if (deliveriesByReceiver.isEmpty()) {
                 return CompletableFuture.completedFuture(
                         deliveriesByReceiver); // the claim stopped early; the next one continues
             }
             if (isEmpty(deliveriesByReceiver)) {
-                return CompletableFuture.completedFuture(Collections.nCopies(request.limits().length, List.of()));
+                return CompletableFuture.completedFuture(
+                        ClaimResult.empty(request).deliveriesByReceiver());
             }
             Delivery first = deliveriesByReceiver.get(0).get(0);
             Fault fault = faults.hit(Effect.REORDER, request);
             if (fault == null) {
-                return deliver(first, claim, request);
+                return deliver(first, request);
             }
-            Late held = hold(first, fault.delay());
+            Late held = hold(first, request, fault.delay());
             if (!fault.delay().isZero()) {
-                return claimNow(claim, request).thenApply(others -> overtake(fault, others));
+                return claimNow(request).thenApply(others -> overtake(fault, others));
             }
-            return claimNext(claim, request, System.nanoTime()).thenCompose(others -> {
+            return claimNext(request, System.nanoTime()).thenCompose(others -> {
                 if (isEmpty(others) && late.remove(held)) {
                     fault.undoHit();
-                    return deliver(first, claim, request);
+                    return deliver(first, request);
                 }
                 return CompletableFuture.completedFuture(overtake(fault, others));
             });
@@ -193,31 +157,31 @@ final class LateMessages {
      * Claims the next messages. If there are none, retries for a short time, because the consumer may be faster than
      * the sender.
      */
-    private CompletableFuture<List<List<Delivery>>> claimNext(Claim claim, ClaimRequest request, long since) {
-        return claimNow(claim, request)
+    private CompletableFuture<List<List<Delivery>>> claimNext(ClaimRequest request, long since) {
+        return claimNow(request)
                 .thenCompose(deliveriesByReceiver ->
                         !isEmpty(deliveriesByReceiver) || System.nanoTime() - since >= MAX_WAIT.toNanos()
                                 ? CompletableFuture.completedFuture(deliveriesByReceiver)
-                                : CompletableFuture.supplyAsync(() -> claimNext(claim, request.since(0), since), SOON)
+                                : CompletableFuture.supplyAsync(() -> claimNext(request.since(0), since), SOON)
                                         .thenCompose(next -> next));
     }
 
-    private Late hold(Delivery delivery, Duration delay) {
+    private Late hold(Delivery delivery, ClaimRequest request, Duration delay) {
         Late held = new Late(delivery, System.nanoTime() + delay.toNanos());
         late.add(held);
-        wakeup.wake(delivery.receipt().consumerGroupId(), delay);
+        wakeup.wake(request, delay);
         return held;
     }
 
     /** Delivers a held-back message to the first receiver, with a full visibility timeout. */
-    private CompletableFuture<List<List<Delivery>>> deliver(Delivery held, Claim claim, ClaimRequest request) {
+    private CompletableFuture<List<List<Delivery>>> deliver(Delivery held, ClaimRequest request) {
         VisibilityChange change = new VisibilityChange(held.receipt(), request.visibilityTimeoutMillis());
         return store.changeVisibility(
                         request.queue(), List.of(change), ReceiptRule.IN_FLIGHT, FaultyDeliveryStore.UNREPORTED)
                 .thenCompose(settled -> {
                     @Nullable Receipt receipt = settled.get(0).receipt();
                     return receipt == null // visible again or gone: the clock was moved or the queue purged
-                            ? claimNow(claim, request)
+                            ? claimNow(request)
                             : CompletableFuture.completedFuture(
                                     List.of(List.of(new Delivery(held.message(), receipt, held.firstReceivedAt()))));
                 });

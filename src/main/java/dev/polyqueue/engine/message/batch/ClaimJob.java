@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.message.Claim;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
@@ -9,6 +8,8 @@ import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.deadletter.MovedDeadLetters;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Claims messages for the receivers of a consumer group. */
@@ -17,44 +18,32 @@ final class ClaimJob extends MessageJob<ClaimResult> {
     /** A claim costs about as much as writing this many rows. */
     private static final int WEIGHT = 16;
 
-    private final Claim claim;
     private final long queueId;
+    private final Supplier<@Nullable ClaimRequest> receivers;
+    private final Consumer<ClaimResult> onCommit;
     private final MessageObserver observer;
-    private boolean asked;
     private @Nullable ClaimRequest request;
 
     /** The MNS dead letters that were moved before the claim in the current attempt; null for other queues. */
     @Nullable
     MovedDeadLetters movedBefore;
 
-    ClaimJob(Claim claim, MessageObserver observer) {
-        this(claim, claim.queue().id(), observer);
-    }
-
-    private ClaimJob(Claim claim, long queueId, MessageObserver observer) {
+    ClaimJob(
+            long queueId,
+            Supplier<@Nullable ClaimRequest> receivers,
+            Consumer<ClaimResult> onCommit,
+            MessageObserver observer) {
         super(queueId);
-        this.claim = claim;
         this.queueId = queueId;
+        this.receivers = receivers;
+        this.onCommit = onCommit;
         this.observer = observer;
     }
 
-    /** A new job for the same receivers. */
-    ClaimJob again() {
-        ClaimJob job = new ClaimJob(claim, queueId, observer);
-        job.asked = asked;
-        job.request = request;
-        return job;
-    }
-
-    /**
-     * Returns the receivers' request, or null if all have left. They are asked only once, even if the job is repeated.
-     */
+    /** Begins an attempt: asks what the receivers want now. Returns null if all have left. */
     @Nullable
-    ClaimRequest request() {
-        if (!asked) {
-            asked = true;
-            request = claim.request();
-        }
+    ClaimRequest begin() {
+        request = receivers.get();
         return request;
     }
 
@@ -87,30 +76,7 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         } else if (request != null && target != null && !ids.isEmpty()) {
             observer.deadLettered(request.queue(), request.consumerGroup(), target, ids, ids);
         }
-        if (!result.deliveriesByReceiver().isEmpty()) {
-            claim.committed(result.deliveriesByReceiver());
-        }
-    }
-
-    /** Ends the claim by handing the messages to the receivers. */
-    void deliver(ClaimResult result) {
-        if (request != null) {
-            if (!result.deadLettered().isEmpty()) {
-                claim.deadLettered();
-            }
-            claim.claimed(result.deliveriesByReceiver());
-        }
-    }
-
-    /** Ends the claim with a failure, unless it has already ended because all receivers had left. */
-    void failReceivers(RuntimeException failure) {
-        if (!asked || request != null) {
-            claim.failed(failure);
-        }
-    }
-
-    boolean isWanted() {
-        return claim.isWanted();
+        onCommit.accept(result);
     }
 
     boolean lacksMemory(ClaimResult result) {

@@ -1,11 +1,9 @@
 package dev.polyqueue.engine.message.batch;
 
-import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Channel;
-import dev.polyqueue.engine.message.Claim;
+import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.DeliveryStore;
@@ -21,7 +19,6 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.message.fifo.ReceiveAttempts;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
@@ -36,9 +33,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 
 /**
@@ -47,8 +44,6 @@ import org.springframework.stereotype.Service;
  */
 @Service
 class DatabaseMessageStore implements MessageStore, DeliveryStore {
-
-    private static final Logger log = LoggerFactory.getLogger(DatabaseMessageStore.class);
 
     /** How often a claim is tried while unread responses fill the memory budget. Then its receivers are throttled. */
     private static final int MEMORY_ATTEMPTS = 100;
@@ -100,8 +95,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             List<Queue> queues,
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
-            WriteListener<List<SentMessage>> listener) {
-        SendJob job = new SendJob(queues, messages, joint, listener);
+            Consumer<List<SentMessage>> onCommit) {
+        SendJob job = new SendJob(queues, messages, joint, onCommit);
         return memory.whileReserved(job.memory(), () -> submit(job));
     }
 
@@ -109,63 +104,36 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
      * Before a claim on a dead-letter group, or on an MNS queue, moves the dead letters that are due to arrive there.
      */
     @Override
-    public void claim(Claim claim) {
-        ConsumerGroup consumerGroup = claim.consumerGroup();
-        Queue queue = claim.queue();
+    public CompletableFuture<ClaimResult> claim(
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            Supplier<@Nullable ClaimRequest> request,
+            Consumer<ClaimResult> onCommit) {
+        Supplier<ClaimJob> job = () -> new ClaimJob(queue.id(), request, onCommit, observer);
         ConsumerGroup source = consumerGroup.deadLettersOf() == null
                 ? null
                 : queue.consumerGroup(consumerGroup.deadLettersOf()).orElse(null);
         if (source != null && queue.maxReceiveCount(source) > 0) {
-            claimAfter(deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source)), claim);
+            return deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source))
+                    .thenCompose(moved -> claimWhenMemoryIsFree(job, MEMORY_ATTEMPTS));
         } else if (queue.key().provider().deadLettersOnTimeout()) {
-            claimAfter(dueDeadLetters.moveSomeTo(queue), claim);
-        } else {
-            submitClaim(new ClaimJob(claim, observer), MEMORY_ATTEMPTS);
+            return dueDeadLetters.moveSomeTo(queue).thenCompose(moved -> claimWhenMemoryIsFree(job, MEMORY_ATTEMPTS));
         }
+        return claimWhenMemoryIsFree(job, MEMORY_ATTEMPTS);
     }
 
-    private void claimAfter(CompletableFuture<Integer> move, Claim claim) {
-        move.whenComplete((moved, failure) -> {
-            if (failure == null) {
-                submitClaim(new ClaimJob(claim, observer), MEMORY_ATTEMPTS);
-            } else {
-                claim.failed(
-                        EngineException.causeOf(failure) instanceof EngineException known
-                                ? known
-                                : new StoreUnavailableException(failure));
+    /** Submits a claim, and tries again after a pause if the memory budget had no room for the next message. */
+    private CompletableFuture<ClaimResult> claimWhenMemoryIsFree(Supplier<ClaimJob> jobs, int attemptsLeft) {
+        ClaimJob job = jobs.get();
+        return submit(job).thenCompose(result -> {
+            if (!job.lacksMemory(result)) {
+                return CompletableFuture.completedFuture(result);
             }
+            return attemptsLeft == 1
+                    ? CompletableFuture.failedFuture(new OverloadedException())
+                    : job.future()
+                            .thenComposeAsync(nothing -> claimWhenMemoryIsFree(jobs, attemptsLeft - 1), MEMORY_PAUSE);
         });
-    }
-
-    /** Submits a claim, and submits it again after a pause if the memory budget had no room for the next message. */
-    private void submitClaim(ClaimJob job, int attemptsLeft) {
-        job.future()
-                .handle((result, failure) -> {
-                    if (failure != null) {
-                        job.failReceivers((RuntimeException) failure);
-                    } else if (!job.lacksMemory(result)) {
-                        job.deliver(result);
-                    } else if (attemptsLeft > 1) {
-                        MEMORY_PAUSE.execute(() -> repeatClaim(job, result, attemptsLeft - 1));
-                    } else {
-                        job.failReceivers(new OverloadedException());
-                    }
-                    return true;
-                })
-                .exceptionally(bug -> {
-                    log.error("Cannot answer the receivers of a claim", bug);
-                    return false;
-                });
-        writer.submit(job);
-    }
-
-    /** Ends the claim instead if one of its receivers has left. The next claim then serves the others. */
-    private void repeatClaim(ClaimJob job, ClaimResult nothing, int attemptsLeft) {
-        if (job.isWanted()) {
-            submitClaim(job.again(), attemptsLeft);
-        } else {
-            job.deliver(nothing);
-        }
     }
 
     @Override
@@ -193,15 +161,15 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
 
     @Override
     public CompletableFuture<List<Settled>> delete(
-            Queue queue, List<Receipt> receipts, ReceiptRule rule, WriteListener<List<Settled>> listener) {
-        return submit(new SettleJob(queue, receipts, null, rule, listener));
+            Queue queue, List<Receipt> receipts, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
+        return submit(new SettleJob(queue, receipts, null, rule, onCommit));
     }
 
     @Override
     public CompletableFuture<List<Settled>> changeVisibility(
-            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, WriteListener<List<Settled>> listener) {
+            Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
         List<Receipt> receipts = changes.stream().map(VisibilityChange::receipt).toList();
-        return submit(new SettleJob(queue, receipts, changes, rule, listener));
+        return submit(new SettleJob(queue, receipts, changes, rule, onCommit));
     }
 
     @Override

@@ -128,9 +128,11 @@ class DueDeadLetters {
             if (moved.ids().isEmpty()) {
                 return CompletableFuture.completedFuture(before);
             }
-            receivers.getObject().wake(route.target().consumerGroupId(), startedAt);
+            receivers
+                    .getObject()
+                    .wake(route.target().queue(), route.target().queue().primary(), startedAt);
             if (route.source().isFifo()) { // the next message of the group is free
-                receivers.getObject().wake(route.source().primary().id(), startedAt);
+                receivers.getObject().wake(route.source(), route.source().primary(), startedAt);
             }
             int total = before + moved.ids().size();
             return untilDone ? moveOn(route, total, true) : CompletableFuture.completedFuture(total);

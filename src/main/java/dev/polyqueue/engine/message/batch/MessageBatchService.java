@@ -78,7 +78,7 @@ class MessageBatchService {
      * Jobs of one kind share their statements.
      *
      * <p>Claims come last, so that they find what the batch has made visible, and so that the transaction waits for no
-     * lock while it holds theirs. The claims of receivers that this batch has woken still join it.
+     * lock while it holds theirs.
      */
     @Transactional
     void execute(Batch<MessageJob<?>> batch) {
@@ -98,9 +98,6 @@ class MessageBatchService {
         write(sends, settles);
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
         moves.forEach(DeadLetterJob::run);
-        sends.forEach(SendJob::written);
-        settles.forEach(SettleJob::written);
-        batch.admit(ClaimJob.class::isInstance);
         claim(batch.jobs(ClaimJob.class));
     }
 
@@ -192,11 +189,11 @@ class MessageBatchService {
     private void claim(List<ClaimJob> jobs) {
         List<ClaimJob> wanted = new ArrayList<>();
         for (ClaimJob job : jobs) {
-            ClaimRequest request = job.request();
+            ClaimRequest request = job.begin();
             if (request == null
                     || !request.consumerGroup().enabled()
                             && !request.consumerGroup().isDeadLetterGroup()) {
-                job.setResult(ClaimResult.empty(request == null ? 0 : request.limits().length));
+                job.setResult(ClaimResult.empty(request));
             } else {
                 wanted.add(job);
             }

@@ -3,12 +3,12 @@ package dev.polyqueue.engine.message.batch;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Stores messages, all or none. See {@link MessageStore#send}. */
@@ -17,7 +17,7 @@ final class SendJob extends MessageJob<List<SentMessage>> {
     final List<Queue> queues;
     final List<RoutedMessage> messages;
     final @Nullable JointWrite<?> joint;
-    private final WriteListener<List<SentMessage>> listener;
+    private final Consumer<List<SentMessage>> onCommit;
     private final int rows;
     private final long bytes;
     private final long memory;
@@ -29,12 +29,12 @@ final class SendJob extends MessageJob<List<SentMessage>> {
             List<Queue> queues,
             List<RoutedMessage> messages,
             @Nullable JointWrite<?> joint,
-            WriteListener<List<SentMessage>> listener) {
+            Consumer<List<SentMessage>> onCommit) {
         super(queues.get(0).id());
         this.queues = queues;
         this.messages = messages;
         this.joint = joint;
-        this.listener = listener;
+        this.onCommit = onCommit;
         int deliveries = joint == null ? 0 : joint.rows();
         long written = joint == null ? 0 : joint.bytes();
         long held = written;
@@ -65,19 +65,13 @@ final class SendJob extends MessageJob<List<SentMessage>> {
         return bytes;
     }
 
-    void written() {
-        if (!refused) {
-            listener.written(result());
-        }
-    }
-
     @Override
     void report() {
         if (!refused) {
             if (joint != null) {
                 joint.committed().run();
             }
-            listener.committed(result());
+            onCommit.accept(result());
         }
     }
 }

@@ -5,10 +5,10 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.message.WriteListener;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ final class SettleJob extends MessageJob<List<Settled>> {
     private final Queue queue;
     private final ReceiptRule rule;
     private final @Nullable List<VisibilityChange> changes;
-    private final WriteListener<List<Settled>> listener;
+    private final Consumer<List<Settled>> onCommit;
 
     /** @param changes one for each receipt, or null to delete */
     SettleJob(
@@ -27,13 +27,13 @@ final class SettleJob extends MessageJob<List<Settled>> {
             List<Receipt> receipts,
             @Nullable List<VisibilityChange> changes,
             ReceiptRule rule,
-            WriteListener<List<Settled>> listener) {
+            Consumer<List<Settled>> onCommit) {
         super(queue.id());
         this.queue = queue;
         this.receipts = receipts;
         this.changes = changes;
         this.rule = rule;
-        this.listener = listener;
+        this.onCommit = onCommit;
     }
 
     boolean isFifo() {
@@ -59,12 +59,8 @@ final class SettleJob extends MessageJob<List<Settled>> {
         return receipts.size();
     }
 
-    void written() {
-        listener.written(result());
-    }
-
     @Override
     void report() {
-        listener.committed(result());
+        onCommit.accept(result());
     }
 }

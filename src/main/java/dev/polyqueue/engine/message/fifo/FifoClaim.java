@@ -60,7 +60,7 @@ final class FifoClaim {
         List<Ready> ready = messageGroups.lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
         if (ready.isEmpty()) {
             scan.foundNothing(now);
-            return ClaimResult.empty(request.limits().length);
+            return ClaimResult.empty(request);
         }
         scan.found(ready.get(0).readyAt(), ready.get(0).firstSequence(), now);
         int perMessageGroup =

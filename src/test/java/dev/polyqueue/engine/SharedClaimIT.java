@@ -9,7 +9,6 @@ import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
-import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.TestServer;
@@ -17,52 +16,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Claims share their transaction with what has woken their receivers, and their statements with each other. */
-class SharedCommitIT {
+/** The claims of one batch share their statements. */
+class SharedClaimIT {
 
     private static final long LONG_POLL = 20_000;
 
     private final TestServer server = TestServer.shared();
     private final EngineFixture engine = new EngineFixture(server);
-
-    @Test
-    void aWaitingReceiverGetsItsMessageWithTheCommitOfTheSend() {
-        // Other tests use the same writer, and may fill a batch or have it rolled back.
-        Awaitility.await().untilAsserted(() -> {
-            Queue queue = engine.standard();
-            CompletableFuture<List<Delivery>> waiting = longPoll(queue, 30_000);
-
-            engine.send(queue, "claimed", "left");
-
-            assertThat(bodies(get(waiting))).containsExactly("claimed");
-            assertThat(transactionsThatWrote(queue)).isOne();
-        });
-    }
-
-    @Test
-    void theNextMessageOfAGroupIsClaimedWithTheDeletionOfTheOneBefore() {
-        Awaitility.await().untilAsserted(() -> {
-            Queue queue = engine.fifo();
-            engine.sendFifo(queue, "group", "1", "first");
-            engine.sendFifo(queue, "group", "2", "second");
-            Receipt first = engine.receive(queue, 1).get(0).receipt();
-            CompletableFuture<List<Delivery>> waiting = longPoll(queue, 30_000);
-            CompletableFuture<Integer> receivesAtCommit = engine.messages
-                    .delete(queue, List.of(first), ReceiptRule.IN_FLIGHT)
-                    .thenApply(settled -> server.database() // on the writer's thread, so no later batch has begun
-                            .jdbc()
-                            .queryForObject(
-                                    "SELECT receive_count FROM fifo_delivery WHERE queue_id = ?",
-                                    Integer.class,
-                                    queue.id()));
-
-            assertThat(get(receivesAtCommit)).isOne();
-            assertThat(bodies(get(waiting))).containsExactly("second");
-        });
-    }
 
     @Test
     void claimsOfSeveralQueuesKeepTheirOwnMessagesAndTimeouts() {
@@ -96,14 +58,5 @@ class SharedCommitIT {
         CompletableFuture<List<Delivery>> waiting = engine.receiving(queue, 1, visibilityMillis, LONG_POLL);
         assertThat(engine.receive(queue, 1)).isEmpty();
         return waiting;
-    }
-
-    private int transactionsThatWrote(Queue queue) {
-        return server.database()
-                .jdbc()
-                .queryForObject(
-                        "SELECT count(DISTINCT xmin::text) FROM delivery WHERE queue_id = ?",
-                        Integer.class,
-                        queue.id());
     }
 }

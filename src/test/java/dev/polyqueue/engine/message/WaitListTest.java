@@ -36,10 +36,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * How the waiting receivers of a consumer group are served, by {@link Receivers} and {@link ConsumerGroupReceivers}. The test runs
+ * How the waiting receivers of a consumer group are served, by {@link Receivers} and {@link WaitList}. The test runs
  * each claim and lets the time pass, so that everything can happen at the worst moment.
  */
-class ConsumerGroupReceiversTest {
+class WaitListTest {
 
     private static final QueueKey KEY = new QueueKey(Provider.AWS, "000000000000", "us-east-1", "orders");
     private static final int GROUP = 1;
@@ -60,7 +60,8 @@ class ConsumerGroupReceiversTest {
             Wakeups.NONE,
             clock.alarms(),
             clocks,
-            new MessageObserver() {});
+            new MessageObserver() {},
+            Runnable::run);
     private final MessageService messages = new MessageService(
             store, store, receivers, List.of(), queues, clocks, new MessageObserver() {}, Runnable::run);
     private final Queue queue = queue(1, PlainQueue.SETTINGS, consumerGroup(GROUP));
@@ -77,7 +78,7 @@ class ConsumerGroupReceiversTest {
             RunningClaim claim = store.beginClaim();
             receive(1, 0);
             send("a");
-            receivers.wake(GROUP, clock.now());
+            receivers.wake(queue, queue.primary(), clock.now());
             assertThat(store.waitingClaims()).isZero();
 
             claim.succeed();
@@ -149,7 +150,7 @@ class ConsumerGroupReceiversTest {
             send("a", "b", "c");
             var all = Stream.generate(() -> receive(10, 0)).limit(3).toList();
             store.runClaims();
-            assertThat(all.stream().map(ConsumerGroupReceiversTest::bodies))
+            assertThat(all.stream().map(WaitListTest::bodies))
                     .containsExactly(List.of("a"), List.of("b"), List.of("c"));
         }
 
@@ -169,16 +170,70 @@ class ConsumerGroupReceiversTest {
         }
 
         @Test
-        void aNewMessageIsClaimedForOneWaitingReceiverOnly() {
-            receive(10, WAIT);
-            receive(10, WAIT);
-            store.runClaims();
+        void oneClaimThatLeavesAReceiverEmptyPutsAllToSleep() {
+            var first = receive(10, WAIT);
+            var others = Stream.generate(() -> receive(10, WAIT)).limit(100).toList();
+            assertThat(store.runClaims()).isEqualTo(1);
+
             send("a");
-            assertThat(store.beginClaim().request().limits()).hasSize(1);
+            assertThat(store.runClaims()).isEqualTo(1);
+            assertThat(bodies(first)).containsExactly("a");
+            assertThat(others).noneMatch(CompletableFuture::isDone);
         }
 
         @Test
-        void aFailedClaimFailsOnlyTheReceiversThatItServed() {
+        void aWakeUpDuringAnOutageFailsNoSleepingReceiverAndIsRepeated() {
+            var sleeping = receive(1, WAIT);
+            store.runClaims();
+            send("a");
+            var arriving = receive(1, WAIT);
+
+            store.beginClaim().fail();
+            assertThat(failure(arriving)).isInstanceOf(StoreUnavailableException.class);
+            assertThat(sleeping).isNotDone();
+            assertThat(store.waitingClaims()).isZero();
+
+            clock.pass(500);
+            store.runClaims();
+            assertThat(bodies(sleeping)).containsExactly("a");
+        }
+
+        @Test
+        void aWokenLongPollEndsAtItsDeadlineThoughItsClaimNeverBegins() {
+            var poll = receive(1, WAIT);
+            store.runClaims();
+            send("a");
+
+            clock.pass(WAIT);
+            assertThat(bodies(poll)).isEmpty();
+        }
+
+        @Test
+        void aReceiveEndsEmptyIfClaimsKeepStoppingEarlyForEightSeconds() {
+            store.limitClaims(0);
+            var receive = receive(1, 0);
+            clock.pass(7_999);
+            store.beginClaim().succeed();
+            assertThat(receive).isNotDone();
+
+            clock.pass(1);
+            store.beginClaim().succeed();
+            assertThat(bodies(receive)).isEmpty();
+        }
+
+        @Test
+        void theClaimAfterAFailedOneStillLowersTheWatermarks() {
+            receive(1, WAIT);
+            store.runClaims();
+            receivers.wake(queue, queue.primary(), 42);
+            store.beginClaim().fail();
+
+            receive(1, 0);
+            assertThat(store.beginClaim().request().visibleSince()).isEqualTo(42);
+        }
+
+        @Test
+        void aFailedClaimDoesNotFailReceiversThatArrivedAfterItBegan() {
             send("a");
             var first = receive(1, WAIT);
             RunningClaim claim = store.beginClaim();
@@ -193,14 +248,12 @@ class ConsumerGroupReceiversTest {
         }
 
         @Test
-        void aStoppingServerFailsAllReceivers() {
-            var waiting = receive(1, WAIT);
-            store.runClaims();
+        void aStoppingServerFailsNewReceivers() {
             var requested = receive(1, WAIT);
 
             store.stop();
             var late = receive(1, WAIT);
-            assertThat(Stream.of(waiting, requested, late))
+            assertThat(Stream.of(requested, late))
                     .allSatisfy(one -> assertThat(failure(one)).isInstanceOf(StoreUnavailableException.class));
         }
 
@@ -312,7 +365,7 @@ class ConsumerGroupReceiversTest {
             var poll = receive(1, WAIT);
             RunningClaim claim = store.beginClaim();
             sendElsewhere("a", 0);
-            receivers.wake(GROUP, clock.now());
+            receivers.wake(queue, queue.primary(), clock.now());
 
             claim.succeed();
             store.runClaims();
@@ -467,19 +520,6 @@ class ConsumerGroupReceiversTest {
         }
 
         @Test
-        void aLongPollOfTheDeadLetterSideIsWokenWhenAMessageCanMoveThere() {
-            Queue strict = queue(1, PlainQueue.withRedrive(new Redrive(null, 1)), consumerGroup(GROUP), side(SIDE));
-            ConsumerGroup side = strict.allConsumerGroups().get(1);
-            messages.send(strict, List.of(message("a")));
-            receivers.add(new Receive(strict, side, 1, TIMEOUT, WAIT, () -> true, null));
-            receivers.add(new Receive(strict, strict.primary(), 1, 1_000, 0, () -> true, null));
-            store.runClaims();
-
-            clock.pass(1_000);
-            assertThat(store.beginClaim().request().consumerGroup()).isEqualTo(side);
-        }
-
-        @Test
         void aLongPollOfADeadLetterQueueGetsAMessageWhenItMovesThere() {
             QueueKey key = KEY.sibling("dead");
             Queue dead =
@@ -568,11 +608,10 @@ class ConsumerGroupReceiversTest {
         }
 
         @Test
-        void receiversThatAClaimServesFailAfterItIfTheQueueWasDeleted() {
+        void receiversThatAClaimServesFailIfTheQueueIsDeleted() {
             var served = receive(1, WAIT);
             RunningClaim claim = store.beginClaim();
             receivers.deleted(queue);
-            assertThat(served).isNotDone();
 
             claim.succeed();
             assertThat(failure(served)).isInstanceOf(QueueNotFoundException.class);
@@ -620,6 +659,18 @@ class ConsumerGroupReceiversTest {
             receivers.poll();
             store.runClaims();
             assertThat(bodies(late)).containsExactly("a");
+        }
+
+        @Test
+        void aReceiverWithTheQueueFromBeforeAPurgeDoesNotTakeOthersBackThere() {
+            Queue purged = queue(2, PlainQueue.SETTINGS, consumerGroup(11));
+            var waiting = receivers.add(new Receive(purged, purged.primary(), 1, TIMEOUT, WAIT, () -> true, null));
+            receive(1, 0);
+            store.runClaims();
+
+            messages.send(purged, List.of(message("a")));
+            store.runClaims();
+            assertThat(bodies(waiting)).containsExactly("a");
         }
 
         @Test
@@ -721,9 +772,7 @@ class ConsumerGroupReceiversTest {
     }
 
     private void send(String... bodies) {
-        messages.send(
-                queue,
-                Stream.of(bodies).map(ConsumerGroupReceiversTest::message).toList());
+        messages.send(queue, Stream.of(bodies).map(WaitListTest::message).toList());
     }
 
     /** Stores a message without telling the receivers, like another node. */
@@ -761,10 +810,5 @@ class ConsumerGroupReceiversTest {
 
     private static ConsumerGroup consumerGroup(int id) {
         return new ConsumerGroup(id, ConsumerGroup.PRIMARY, true, null, ConsumerGroupDefinition.ALL, 0, 0);
-    }
-
-    private static ConsumerGroup side(int id) {
-        String name = ConsumerGroup.deadLetterGroup(ConsumerGroup.PRIMARY);
-        return new ConsumerGroup(id, name, false, ConsumerGroup.PRIMARY, ConsumerGroupDefinition.DISABLED, 0, 0);
     }
 }
