@@ -15,12 +15,16 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -29,6 +33,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.engine.transaction.Transactions;
 import jakarta.persistence.Entity;
@@ -39,7 +44,16 @@ import java.time.Clock;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
+import java.util.Timer;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.data.repository.Repository;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
@@ -156,6 +170,125 @@ class ArchitectureTest {
                 access -> access.getTargetOwner().isAssignableTo(owner)
                         && access.getName().matches(namePattern));
     }
+
+    /** Packages below {@code dev.polyqueue}, without their subpackages, and single classes. */
+    private static DescribedPredicate<JavaClass> listed(String... names) {
+        return DescribedPredicate.describe(
+                "listed in " + List.of(names),
+                type -> Stream.of(names)
+                        .map(name -> "dev.polyqueue." + name)
+                        .anyMatch(name -> type.getPackageName().equals(name)
+                                || type.getName().split("\\$", -1)[0].equals(name)));
+    }
+
+    /** Other code may only pass a future straight to {@code Futures.await}. */
+    @ArchTest
+    static final ArchRule ONLY_WRITES_OF_MESSAGES_AND_WAITS_USE_FUTURES = noClasses()
+            .that(not(listed(
+                    // The engine's writes and waits
+                    "engine.concurrent",
+                    "engine.transaction",
+                    "engine.message",
+                    "engine.message.batch",
+                    "engine.message.search.MessageQueryService",
+                    "engine.topic",
+                    "engine.time.Alarms",
+                    "engine.testtools.ServerConsumers",
+                    // Sending, receiving and deleting through the APIs
+                    "api.dispatch",
+                    "api.TopicActions",
+                    "api.aws.sqs.message",
+                    "api.aws.sqs.batch",
+                    "api.aws.sns.publish",
+                    "api.aws.sns.provisioning.SnsTopicActions",
+                    "api.oci.message",
+                    "api.mns.message",
+                    "api.mns.json",
+                    "api.mns.topic",
+                    "api.mns.provisioning.MnsTopicActions",
+                    "admin.console.send",
+                    "admin.testtools.fault",
+                    // Waiting for endpoints and functions
+                    "platform.push",
+                    "api.aws.sns.delivery",
+                    "api.aws.sns.http",
+                    "api.aws.sns.function",
+                    "api.aws.lambda.invoke",
+                    "api.aws.lambda.poll",
+                    "api.mns.push",
+                    "admin.testtools.trigger.OrphanedTriggers",
+                    // Waiting for clients, for processes, or briefly for a query that goes on
+                    "platform.http",
+                    "platform.database",
+                    "platform.postgres",
+                    "platform.metrics.ScrapeQuery",
+                    "admin.console.queue.QueueCounts",
+                    "admin.testtools.check.EventStream",
+                    "admin.testtools.DatabaseBulkhead",
+                    "admin.testtools.account.TestAccountConfiguration",
+                    "cache")))
+            .should()
+            .dependOnClassesThat(assignableTo(Future.class).or(assignableTo(CompletionStage.class)))
+            .because("a read blocks and returns its result");
+
+    @ArchTest
+    static final ArchRule FEW_CLASSES_CREATE_THREADS = noClasses()
+            .that(not(listed(
+                    "engine.concurrent",
+                    "engine.transaction",
+                    "engine.time.Alarms",
+                    "engine.topic.Dispatcher",
+                    "api.aws.lambda.poll.Pollers",
+                    "admin.testtools.TestToolsConfiguration",
+                    "admin.testtools.account.KeptServer",
+                    "platform",
+                    "platform.cluster",
+                    "platform.database",
+                    "platform.postgres",
+                    "platform.push",
+                    "platform.http.AllowedHosts",
+                    "platform.metrics.ScrapeQuery",
+                    "launcher",
+                    "cache")))
+            .should()
+            .accessTargetWhere(method(Thread.class, "<init>")
+                    .or(method(Timer.class, "<init>"))
+                    .or(method(Executor.class, "<init>"))
+                    .or(method(Executors.class, "new.*"))
+                    .or(method(ThreadFactory.class, "newThread"))
+                    .or(method(WorkerPool.class, "fixed|threadPerCall"))
+                    .or(method(TransactionExecutor.class, "<init>")));
+
+    @ArchTest
+    static final ArchRule NOTHING_RUNS_ON_THE_COMMON_POOL = noClasses()
+            .should()
+            .accessTargetWhere(method(CompletionStage.class, ".*Async|delayedExecutor|defaultExecutor")
+                    .and(DescribedPredicate.describe(
+                            "without an executor",
+                            access -> access.getTarget() instanceof CodeUnitAccessTarget target
+                                    && target.getRawParameterTypes().stream().noneMatch(type(Executor.class))))
+                    .or(method(ForkJoinPool.class, ".*"))
+                    .or(method(ForkJoinTask.class, ".*"))
+                    .or(method(Object.class, "parallel(Stream|Sort|Prefix|SetAll)?")))
+            .because("its size depends on the machine, and one task that blocks can hold up all others");
+
+    @ArchTest
+    static final ArchRule CACHES_DO_NOT_USE_THE_COMMON_POOL = codeUnits()
+            .should(new ArchCondition<JavaCodeUnit>("give each Caffeine cache an executor") {
+                @Override
+                public void check(JavaCodeUnit code, ConditionEvents events) {
+                    if (calls(code, "newBuilder") > calls(code, "executor")) {
+                        events.add(SimpleConditionEvent.violated(
+                                code, code.getFullName() + " needs executor(Runnable::run)"));
+                    }
+                }
+
+                private long calls(JavaCodeUnit code, String name) {
+                    return code.getMethodCallsFromSelf().stream()
+                            .filter(method(Caffeine.class, name))
+                            .count();
+                }
+            });
 
     @ArchTest
     static final ArchRule EXCEPTIONS_END_IN_EXCEPTION =

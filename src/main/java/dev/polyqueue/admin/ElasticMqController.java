@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -70,11 +71,10 @@ class ElasticMqController {
 
     /** Counts one queue at a time, so that a server with many queues is not flooded. */
     @GetMapping({"/statistics/queues", "/statistics/queues/"})
-    List<QueueStatistics> statistics() {
-        return ofDefaultAccount()
+    Callable<List<QueueStatistics>> statistics() {
+        return () -> ofDefaultAccount()
                 .map(queue -> {
-                    MessageCounts counts =
-                            messages.counts(queue, queue.primary()).join();
+                    MessageCounts counts = messages.counts(queue, queue.primary());
                     return new QueueStatistics(
                             queue.key().name(), new Counts(counts.visible(), counts.inFlight(), counts.delayed()));
                 })
@@ -82,12 +82,12 @@ class ElasticMqController {
     }
 
     @GetMapping("/statistics/queues/{name}")
-    QueueAttributes attributes(@PathVariable String name) {
+    Callable<QueueAttributes> attributes(@PathVariable String name) {
         Queue queue = ofDefaultAccount()
                 .filter(each -> each.key().name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> InvalidRequestException.notFound("There is no queue " + name));
-        return new QueueAttributes(name, sqs.allAttributes(queue).join());
+        return () -> new QueueAttributes(name, sqs.allAttributes(queue));
     }
 
     /** The SQS queues in all regions that clients can reach, by name. */

@@ -96,7 +96,7 @@ final class Preparation {
         Preparation preparation = new Preparation(
                 Path.of(args[0]), UserCache.open(Path.of(args[1])).orElseThrow());
         Runtime.getRuntime().addShutdownHook(new Thread(preparation::cleanUp));
-        CompletableFuture.delayedExecutor(MAX_DURATION.toSeconds(), TimeUnit.SECONDS)
+        CompletableFuture.delayedExecutor(MAX_DURATION.toSeconds(), TimeUnit.SECONDS, Runnable::run)
                 .execute(() -> System.exit(1));
         if (List.of(args).contains(UNTIL_END_OF_INPUT)) {
             Thread watcher = new Thread(Preparation::exitAtEndOfInput, "standard-input");

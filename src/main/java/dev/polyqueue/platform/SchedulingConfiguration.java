@@ -5,19 +5,16 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.util.ErrorHandler;
 
 /** Configures the scheduler. The {@code @Scheduled} methods are next to the services they belong to. */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
 class SchedulingConfiguration {
-
-    /**
-     * Exceeds the number of jobs, so that a job waiting for the database cannot delay another, such as key revocation.
-     */
-    private static final int THREADS = 32;
 
     private volatile boolean stopping;
 
@@ -29,13 +26,20 @@ class SchedulingConfiguration {
     @DependsOn({"dataSource", "entityManagerFactory"})
     ThreadPoolTaskScheduler taskScheduler(ErrorHandler jobFailureLog) {
         ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
-        scheduler.setPoolSize(THREADS);
         scheduler.setThreadNamePrefix("scheduled-");
         scheduler.setDaemon(true);
         scheduler.setErrorHandler(jobFailureLog);
         scheduler.setAcceptTasksAfterContextClose(true);
         scheduler.setAwaitTerminationSeconds(5);
         return scheduler;
+    }
+
+    /** Gives each job a thread, so that one that waits for the database cannot delay another, such as key revocation. */
+    @Bean
+    ApplicationListener<ContextRefreshedEvent> threadPerJob(
+            ThreadPoolTaskScheduler scheduler, ScheduledTaskHolder jobs) {
+        return refreshed ->
+                scheduler.setPoolSize(Math.max(1, jobs.getScheduledTasks().size()));
     }
 
     @Bean

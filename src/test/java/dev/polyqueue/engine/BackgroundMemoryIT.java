@@ -122,9 +122,7 @@ class BackgroundMemoryIT {
         SearchCriteria all = new SearchCriteria(
                 MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
         List<MessagePosition> seen =
-                get(server.bean(MessageSearchService.class).next(dead, dead.primary(), all, null, 1))
-                        .messages()
-                        .stream()
+                server.bean(MessageSearchService.class).next(dead, dead.primary(), all, null, 1).messages().stream()
                         .map(FoundMessage::position)
                         .toList();
         BulkTaskService bulk = server.bean(BulkTaskService.class);

@@ -89,7 +89,7 @@ class BrowseIT {
     }
 
     private static List<FoundMessage> browse(Queue queue, Browse browse) {
-        return get(engine.queries.browse(queue, queue.primary(), browse));
+        return engine.queries.browse(queue, queue.primary(), browse);
     }
 
     private static List<String> seen(Queue queue, Browse browse) {

@@ -47,7 +47,7 @@ class BulkTasksIT {
     private List<MessagePosition> seen(Queue queue, ConsumerGroup consumerGroup) {
         SearchCriteria all = new SearchCriteria(
                 MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
-        return get(search.next(queue, consumerGroup, all, null, 1_000)).messages().stream()
+        return search.next(queue, consumerGroup, all, null, 1_000).messages().stream()
                 .map(FoundMessage::position)
                 .toList();
     }

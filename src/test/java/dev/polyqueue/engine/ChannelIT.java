@@ -103,9 +103,9 @@ class ChannelIT {
         send(B, "b1");
         send(A, "a1");
         send(null, "n1");
-        assertThat(get(engine.queries.channels(queue, queue.primary()))).containsExactly("a", "b");
+        assertThat(engine.queries.channels(queue, queue.primary())).containsExactly("a", "b");
         engine.delete(queue, receive(A, 1).get(0).receipt(), ReceiptRule.LATEST);
-        assertThat(get(engine.queries.channels(queue, queue.primary()))).containsExactly("b");
+        assertThat(engine.queries.channels(queue, queue.primary())).containsExactly("b");
     }
 
     @Test
@@ -115,10 +115,10 @@ class ChannelIT {
         get(engine.messages.send(queue, List.of(NewMessage.inChannel(bytes("four"), attributes, A))));
         send(B, "b1");
         receive(A, 1);
-        assertThat(get(engine.messages.counts(queue, queue.primary(), A))).isEqualTo(new MessageCounts(1, 1, 0));
-        assertThat(get(engine.queries.size(queue, queue.primary(), A))).isEqualTo(4 + 4 + 5 + 6);
+        assertThat(engine.messages.counts(queue, queue.primary(), A)).isEqualTo(new MessageCounts(1, 1, 0));
+        assertThat(engine.queries.size(queue, queue.primary(), A)).isEqualTo(4 + 4 + 5 + 6);
         assertThat(engine.counts(queue)).isEqualTo(new MessageCounts(2, 1, 0));
-        assertThat(get(engine.queries.size(queue, queue.primary(), null))).isEqualTo(4 + 4 + 5 + 6 + 2);
+        assertThat(engine.queries.size(queue, queue.primary(), null)).isEqualTo(4 + 4 + 5 + 6 + 2);
     }
 
     @Test
@@ -127,7 +127,7 @@ class ChannelIT {
         send(B, "b1");
         receive(A, 1);
         get(engine.messages.purge(queue, List.of(queue.primary()), List.of(A, Channel.named("c"))));
-        assertThat(get(engine.messages.counts(queue, queue.primary(), A))).isEqualTo(MessageCounts.NONE);
+        assertThat(engine.messages.counts(queue, queue.primary(), A)).isEqualTo(MessageCounts.NONE);
         assertThat(bodies(receive(null, 10))).containsExactly("b1");
     }
 

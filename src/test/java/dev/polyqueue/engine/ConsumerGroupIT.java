@@ -91,7 +91,7 @@ class ConsumerGroupIT {
         Queue queue = queue(new ConsumerGroupDraft("second", false, ConsumerGroupDefinition.ALL));
         send(queue, "a");
 
-        assertThat(get(engine.queries.browse(queue, queue.primary(), new Browse(false, false, 10, 100))))
+        assertThat(engine.queries.browse(queue, queue.primary(), new Browse(false, false, 10, 100)))
                 .extracting(FoundMessage::message)
                 .satisfiesExactly(message -> {
                     assertThat(message.body()).isEqualTo("a".getBytes(StandardCharsets.UTF_8));
@@ -109,8 +109,8 @@ class ConsumerGroupIT {
                 .extracting(settled -> settled.outcome())
                 .containsExactly(Outcome.DONE);
 
-        assertThat(get(messages.counts(queue, consumerGroup(queue, "second")))).isEqualTo(MessageCounts.NONE);
-        assertThat(get(messages.counts(queue, queue.primary()))).isEqualTo(new MessageCounts(1, 0, 0));
+        assertThat(messages.counts(queue, consumerGroup(queue, "second"))).isEqualTo(MessageCounts.NONE);
+        assertThat(messages.counts(queue, queue.primary())).isEqualTo(new MessageCounts(1, 0, 0));
         Delivery first = receive(queue, "primary").get(0);
         assertThat(first.message().id()).isEqualTo(second.message().id());
         assertThat(bodies(List.of(first))).containsExactly("a");

@@ -34,12 +34,12 @@ class DeadLetterGroupIT {
         assertThat(receive(queue.primary(), 0)).isEmpty();
 
         assertThat(engine.counts(queue)).isEqualTo(MessageCounts.NONE);
-        assertThat(get(engine.messages.counts(queue, side, null))).isEqualTo(new MessageCounts(1, 0, 0));
+        assertThat(engine.messages.counts(queue, side, null)).isEqualTo(new MessageCounts(1, 0, 0));
         Delivery dead = receive(side, 30_000).get(0);
         assertThat(bodies(List.of(dead))).containsExactly("m");
         assertThat(dead.receiveCount()).isEqualTo(3);
         assertThat(engine.delete(queue, dead.receipt(), ReceiptRule.LATEST)).isEqualTo(Outcome.DONE);
-        assertThat(get(engine.messages.counts(queue, side, null))).isEqualTo(MessageCounts.NONE);
+        assertThat(engine.messages.counts(queue, side, null)).isEqualTo(MessageCounts.NONE);
     }
 
     @Test

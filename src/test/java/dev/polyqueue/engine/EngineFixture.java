@@ -159,7 +159,7 @@ final class EngineFixture {
     }
 
     MessageCounts counts(Queue queue) {
-        return get(messages.counts(queue, queue.primary()));
+        return messages.counts(queue, queue.primary());
     }
 
     static List<String> bodies(List<Delivery> deliveries) {

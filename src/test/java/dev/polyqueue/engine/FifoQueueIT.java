@@ -230,7 +230,7 @@ class FifoQueueIT {
         send(queue, "g", "a", "b", "c");
         send(queue, "h", "x");
         engine.change(queue, engine.receive(queue, 2).get(0).receipt(), 0, ReceiptRule.IN_FLIGHT);
-        assertThat(get(engine.queries.peek(queue, queue.primary(), 10)))
+        assertThat(engine.queries.peek(queue, queue.primary(), 10))
                 .extracting(peeked -> new String(peeked.message().body(), java.nio.charset.StandardCharsets.UTF_8))
                 .containsExactly("x", "a");
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("x", "a");

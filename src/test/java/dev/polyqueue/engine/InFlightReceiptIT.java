@@ -112,12 +112,12 @@ class InFlightReceiptIT {
         engine.clock.advance(Duration.ofSeconds(40));
         engine.send(queue, "b");
 
-        List<FoundMessage> seen = get(engine.queries.peek(queue, queue.primary(), 10));
+        List<FoundMessage> seen = engine.queries.peek(queue, queue.primary(), 10);
         assertThat(seen).extracting(FoundMessage::receiveCount).containsExactly(1, 0);
         assertThat(seen).extracting(FoundMessage::firstReceivedAt).containsExactly(received, 0L);
 
         engine.clock.advance(queue.settings().retention().minusSeconds(1));
-        assertThat(get(engine.queries.peek(queue, queue.primary(), 10)))
+        assertThat(engine.queries.peek(queue, queue.primary(), 10))
                 .extracting(peeked -> new String(peeked.message().body(), java.nio.charset.StandardCharsets.UTF_8))
                 .containsExactly("b");
     }

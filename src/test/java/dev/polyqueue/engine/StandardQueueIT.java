@@ -46,11 +46,11 @@ class StandardQueueIT {
         Queue queue = engine.standard();
         engine.send(queue, Collections.nCopies(many + 5, "m").toArray(String[]::new));
         receiveExactly(queue, many);
-        assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many);
+        assertThat(engine.messages.countInFlight(queue, queue.primary())).isEqualTo(many);
 
         receiveExactly(queue, 2);
 
-        assertThat(engine.messages.countInFlight(queue, queue.primary()).join()).isEqualTo(many + 2);
+        assertThat(engine.messages.countInFlight(queue, queue.primary())).isEqualTo(many + 2);
     }
 
     private static void leaveDuplicateInAnotherAccount() {
@@ -252,7 +252,7 @@ class StandardQueueIT {
     void peekedMessagesCanStillBeReceived() {
         Queue queue = engine.standard();
         engine.send(queue, "a", "b");
-        assertThat(get(engine.queries.peek(queue, queue.primary(), 1))).hasSize(1);
+        assertThat(engine.queries.peek(queue, queue.primary(), 1)).hasSize(1);
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("a", "b");
     }
 

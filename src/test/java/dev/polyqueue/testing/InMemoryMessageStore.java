@@ -303,12 +303,12 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+    public MessageCounts count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup group) {
+    public long countInFlight(Queue queue, ConsumerGroup group) {
         throw new UnsupportedOperationException();
     }
 

@@ -1,10 +1,12 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.api.dispatch.ControllerPool;
 import dev.polyqueue.api.openapi.ApiDocument;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.AccountWarnings;
 import dev.polyqueue.platform.PoolThreadFactory;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
 import org.springdoc.core.models.GroupedOpenApi;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.context.annotation.Bean;
@@ -17,8 +19,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @ConditionalOnTestTools
 class TestToolsConfiguration {
 
-    private static final int ACCOUNT_THREADS = 2;
-    private static final int CHECK_THREADS = 8;
+    private static final int DATABASE_THREADS = 3;
+    private static final int MAX_REQUESTS = 1_250;
 
     @Bean
     WebMvcConfigurer testToolsWebMvc() {
@@ -32,16 +34,27 @@ class TestToolsConfiguration {
         };
     }
 
-    /** Completes waiting requests. Its tasks never wait for a client or for each other. */
-    @Bean(destroyMethod = "shutdownNow")
-    ExecutorService testToolsExecutor() {
-        return Executors.newFixedThreadPool(CHECK_THREADS, new PoolThreadFactory("test-tools"));
+    /** Gives each request a thread of its own, so that a check that waits delays no other test. */
+    @Bean
+    WorkerPool testToolsPool() {
+        return WorkerPool.threadPerCall("test-tools", MAX_REQUESTS);
     }
 
-    /** Runs blocking database calls. It has few threads, so that many parallel tests do not slow down other clients. */
+    @Bean
+    ControllerPool testToolsControllerPool(WorkerPool testToolsPool) {
+        return new ControllerPool(getClass().getPackageName(), testToolsPool);
+    }
+
+    /** Runs database calls. It has few threads, so that many parallel tests do not slow down other clients. */
     @Bean(destroyMethod = "shutdownNow")
-    ExecutorService accountExecutor() {
-        return Executors.newFixedThreadPool(ACCOUNT_THREADS, new PoolThreadFactory("test-accounts"));
+    ThreadPoolExecutor accountExecutor() {
+        return (ThreadPoolExecutor)
+                Executors.newFixedThreadPool(DATABASE_THREADS, new PoolThreadFactory("test-accounts"));
+    }
+
+    @Bean
+    DatabaseBulkhead databaseBulkhead(ThreadPoolExecutor accountExecutor) {
+        return new DatabaseBulkhead(accountExecutor);
     }
 
     @Bean

@@ -1,11 +1,14 @@
 package dev.polyqueue.api.dispatch;
 
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.method.HandlerMethod;
@@ -14,24 +17,34 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHandlerMethod;
 
-/** Extends Spring's adapter for controller methods, to pass the outcome of an API call to {@link ApiResponder}. */
+/**
+ * Extends Spring's adapter for controller methods, to pass the outcome of an API call to {@link ApiResponder}. It also
+ * runs the {@link Callable} that any controller returns in a {@link WorkerPool}. Spring's own executor for those cannot
+ * limit the wait for a thread apart from the time that a call takes.
+ */
 final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
 
     private final List<ApiArgumentResolver> resolvers;
     private final ApiResponder responder;
     private final @Nullable FaultInjector faults;
     private final Executor executor;
+    private final Function<Class<?>, WorkerPool> pools;
 
-    /** @param executor runs the calls that a fault has delayed */
+    /**
+     * @param executor runs the calls that a fault has delayed
+     * @param pools finds the pool for a controller
+     */
     ApiHandlerAdapter(
             List<ApiArgumentResolver> resolvers,
             ApiResponder responder,
             @Nullable FaultInjector faults,
-            Executor executor) {
+            Executor executor,
+            Function<Class<?>, WorkerPool> pools) {
         this.resolvers = resolvers;
         this.responder = responder;
         this.faults = faults;
         this.executor = executor;
+        this.pools = pools;
     }
 
     @Override
@@ -46,11 +59,27 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
     protected ServletInvocableHandlerMethod createInvocableHandlerMethod(HandlerMethod method) {
         return method.getBeanType().isAnnotationPresent(ApiController.class)
                 ? new ApiMethod(method)
-                : super.createInvocableHandlerMethod(method);
+                : new PooledMethod(method);
+    }
+
+    /** Submits a returned {@link Callable}, so that the rest of Spring MVC sees a future. */
+    private class PooledMethod extends ServletInvocableHandlerMethod {
+
+        PooledMethod(HandlerMethod method) {
+            super(method);
+        }
+
+        @Override
+        protected @Nullable Object doInvoke(@Nullable Object... arguments) throws Exception {
+            Object result = super.doInvoke(arguments);
+            return result instanceof Callable<?> call
+                    ? pools.apply(getBeanType()).submit(call)
+                    : result;
+        }
     }
 
     /** Created for each request. */
-    private final class ApiMethod extends ServletInvocableHandlerMethod {
+    private final class ApiMethod extends PooledMethod {
 
         private @Nullable ApiCall call;
 

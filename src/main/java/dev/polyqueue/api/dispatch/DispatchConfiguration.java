@@ -1,7 +1,9 @@
 package dev.polyqueue.api.dispatch;
 
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.http.EarlyFilter;
 import jakarta.servlet.Filter;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -41,6 +43,8 @@ class DispatchConfiguration {
             ObjectProvider<ApiArgumentResolver> resolvers,
             ObjectProvider<ApiResponder> responder,
             ObjectProvider<FaultInjector> faults,
+            @Qualifier("readPool") ObjectProvider<WorkerPool> readPool,
+            ObjectProvider<ControllerPool> otherPools,
             @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME)
                     ObjectProvider<Executor> executor) {
         return new WebMvcRegistrations() {
@@ -56,11 +60,18 @@ class DispatchConfiguration {
 
             @Override
             public RequestMappingHandlerAdapter getRequestMappingHandlerAdapter() {
+                WorkerPool reads = readPool.getObject();
+                List<ControllerPool> others = otherPools.stream().toList();
                 return new ApiHandlerAdapter(
                         resolvers.orderedStream().toList(),
                         responder.getObject(),
                         faults.getIfAvailable(),
-                        task -> executor.getObject().execute(task));
+                        task -> executor.getObject().execute(task),
+                        controller -> others.stream()
+                                .filter(other -> other.serves(controller))
+                                .map(ControllerPool::pool)
+                                .findFirst()
+                                .orElse(reads));
             }
         };
     }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Claims, settles and counts stored messages. Calls return immediately, and futures fail with an
+ * Claims, settles and counts stored messages. Counts block. Other calls return immediately, and their futures fail with an
  * {@link dev.polyqueue.engine.EngineException}. Results are in the order of the request.
  *
  * <p>An {@code onCommit} callback reports a result to observers. It runs before the future completes, in
@@ -41,8 +41,8 @@ public interface DeliveryStore {
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit);
 
     /** Counts the messages of a channel, or of the whole consumer group if the channel is null. */
-    CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel);
+    MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel);
 
     /** Counts the messages in flight. Unlike that of {@link #count}, the result is never cached. */
-    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup);
+    long countInFlight(Queue queue, ConsumerGroup consumerGroup);
 }

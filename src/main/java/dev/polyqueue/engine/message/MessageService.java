@@ -20,7 +20,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Service;
 
 /**
- * Sends, receives, deletes and counts messages. Calls return immediately, and results are in the order of the request.
+ * Sends, receives, deletes and counts messages. Counts block for the database. Other calls return immediately, and results are in the order of the request.
  * Futures complete on a thread of the store, so dependent actions must be short. They fail with an
  * {@link EngineException}.
  */
@@ -282,18 +282,17 @@ public class MessageService {
         return store.awaitWrites(queue);
     }
 
-    public CompletableFuture<MessageCounts> counts(Queue queue, ConsumerGroup consumerGroup) {
+    public MessageCounts counts(Queue queue, ConsumerGroup consumerGroup) {
         return counts(queue, consumerGroup, null);
     }
 
     /** Counts the messages of a channel, or of the whole consumer group if the channel is null. */
-    public CompletableFuture<MessageCounts> counts(
-            Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+    public MessageCounts counts(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return deliveryStore.count(queue, consumerGroup, channel);
     }
 
     /** Counts the messages in flight. Unlike {@link #counts}, the result is never cached, even for a large queue. */
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
+    public long countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         return deliveryStore.countInFlight(queue, consumerGroup);
     }
 

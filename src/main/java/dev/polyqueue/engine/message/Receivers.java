@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message;
 
 import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -247,16 +248,19 @@ public final class Receivers implements QueueListener {
     }
 
     /**
-     * Pauses deliveries for some accounts until a task has completed. Their receivers keep waiting, and other servers
-     * keep delivering.
+     * Runs a task on the calling thread while deliveries for some accounts are paused. Their receivers keep waiting, and
+     * other servers keep delivering.
      *
      * @param task starts when the running claims have ended
      */
-    public <T> CompletableFuture<T> whilePaused(Set<String> accounts, Supplier<CompletableFuture<T>> task) {
+    public <T> T whilePaused(Set<String> accounts, Supplier<T> task) {
         accounts.forEach(account -> paused.merge(account, 1, Integer::sum));
-        return CompletableFuture.allOf(accounts.stream().map(this::serve).toArray(CompletableFuture[]::new))
-                .thenCompose(served -> task.get())
-                .whenComplete((result, failure) -> accounts.forEach(this::resume));
+        try {
+            accounts.forEach(account -> Futures.await(serve(account)));
+            return task.get();
+        } finally {
+            accounts.forEach(this::resume);
+        }
     }
 
     private void resume(String account) {

@@ -1,5 +1,9 @@
 package dev.polyqueue.engine.testtools;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.concurrent.Locks;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.Queue;
@@ -9,22 +13,19 @@ import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.topic.Dispatcher;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Advances, freezes and resets the clock of an account. Calls for the same account run one after another. The clocks
+ * Advances, freezes and resets the clock of an account. Calls block, and those for the same account run one after another. The clocks
  * are saved, so they survive a restart.
  */
 public final class AccountTime {
-
-    private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
     private final Clocks clocks;
     private final AccountService accounts;
@@ -35,13 +36,13 @@ public final class AccountTime {
     private final Receivers receivers;
     private final ServerConsumers consumers;
     private final Duration maxWait;
-    private final Executor executor;
-    /** The latest call for each account, which the next one waits for. */
-    private final Map<String, CompletableFuture<?>> latest = new ConcurrentHashMap<>();
+    private final ExecutorService executor;
+    private final LoadingCache<String, Lock> locks =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(account -> new ReentrantLock(true));
 
     /**
      * @param maxWait the longest wait for endpoints, each time
-     * @param executor runs the blocking database calls
+     * @param executor runs the database calls, and so limits how many connections they take
      */
     public AccountTime(
             Clocks clocks,
@@ -53,7 +54,7 @@ public final class AccountTime {
             Receivers receivers,
             ServerConsumers consumers,
             Duration maxWait,
-            Executor executor) {
+            ExecutorService executor) {
         this.clocks = clocks;
         this.accounts = accounts;
         this.savedClocks = savedClocks;
@@ -67,33 +68,59 @@ public final class AccountTime {
     }
 
     /**
-     * Moves an account's clock forward. Completes when everything that was due by the new time has happened: pushes
-     * were attempted at their due times, MNS dead letters were moved, expired messages were removed, and waiting
-     * receivers got the messages that became visible. It waits for the invocations of functions, both for those that are running and for those that it causes.
+     * Moves an account's clock forward. Returns when everything that was due by the new time has happened: pushes were
+     * attempted at their due times, MNS dead letters were moved, expired messages were removed, and waiting receivers
+     * got the messages that became visible. It waits for running function invocations, and for those that it causes.
      */
-    public CompletableFuture<Due> advance(String account, Duration by) {
-        return runSerially(
-                account,
-                () -> consumers
-                        .awaitIdle(account, maxWait)
-                        .thenComposeAsync(idle -> advanceNow(account, by.toMillis()), executor));
+    public Due advance(String account, Duration by) {
+        return exclusively(account, () -> {
+            Futures.await(consumers.awaitIdle(account, maxWait));
+            long now = clocks.now(account);
+            long until = now + by.toMillis();
+            Due due = query(() -> accounts.due(account, now, until));
+            update(() -> savedClocks.save(account, until)); // first, so that no stored time is ahead of the saved clock
+            Futures.await(consumers.keepHidden(account, until, maxWait));
+            Futures.await(pushes.fastForward(account, until, maxWait, executor));
+            clocks.skipTo(account, until);
+            moveDueDeadLetters(account); // before expiry: the target may retain them longer
+            if (due.expired() > 0) {
+                update(() -> accounts.removeExpired(account, until));
+            }
+            clocks.advanceTo(account, until); // only now are the receivers woken
+            Futures.await(receivers.serve(account));
+            Futures.await(consumers.awaitIdle(account, maxWait));
+            return due;
+        });
+    }
+
+    /** Returns the counts that {@link #advance} would report, without moving the clock. */
+    public Due preview(String account, Duration by) {
+        long now = clocks.now(account);
+        return query(() -> accounts.due(account, now, now + by.toMillis()));
+    }
+
+    private void moveDueDeadLetters(String account) {
+        query(() -> queues.ofAccount(account)).stream()
+                .filter(queue -> queue.key().provider().deadLettersOnTimeout()
+                        && queue.settings().redrive() != null)
+                .forEach(queue -> Futures.await(messages.deadLetterExhausted(queue, queue.primary())));
     }
 
     /** Freezes an account's clock. */
-    public CompletableFuture<?> freeze(String account) {
-        return change(account, clocks::freeze);
+    public void freeze(String account) {
+        change(account, clocks::freeze);
     }
 
     /** Lets a frozen clock continue from the time that it shows. */
-    public CompletableFuture<?> resume(String account) {
-        return change(account, clocks::release);
+    public void resume(String account) {
+        change(account, clocks::release);
     }
 
-    private CompletableFuture<?> change(String account, Consumer<String> change) {
-        return runSerially(account, () -> {
+    private void change(String account, Consumer<String> change) {
+        exclusively(account, () -> {
             change.accept(account);
-            savedClocks.save(account, clocks.now(account));
-            return READY;
+            update(() -> savedClocks.save(account, clocks.now(account)));
+            return true;
         });
     }
 
@@ -101,87 +128,51 @@ public final class AccountTime {
      * Returns an account to real time. Visible messages stay visible, and hidden ones stay hidden for their remaining
      * time. On failure, the clock is left as it was.
      */
-    public CompletableFuture<?> returnToRealTime(String account) {
+    public void returnToRealTime(String account) {
         // Receives are paused: a visibility timeout set after the reset would be moved back like the older ones.
-        return runSerially(
+        exclusively(
                 account,
-                () -> receivers.whilePaused(
-                        Set.of(account),
-                        () -> releaseHeldMessages(account).thenComposeAsync(released -> setBack(account), executor)));
+                () -> receivers.whilePaused(Set.of(account), () -> {
+                    releaseHeldMessages(account);
+                    setBack(account);
+                    return true;
+                }));
     }
 
     /** The receipts and windows of the server's own consumers would not survive the change of the clock. */
-    private CompletableFuture<?> releaseHeldMessages(String account) {
-        return clocks.times().own().containsKey(account)
-                ? consumers.awaitIdle(account, maxWait).thenCompose(idle -> consumers.restart(Set.of(account)))
-                : READY;
+    private void releaseHeldMessages(String account) {
+        if (clocks.times().own().containsKey(account)) {
+            Futures.await(consumers.awaitIdle(account, maxWait));
+            Futures.await(consumers.restart(Set.of(account)));
+        }
     }
 
-    private CompletableFuture<Void> setBack(String account) {
+    private void setBack(String account) {
         Times times = clocks.times();
         long lead = times.of(account) - times.service();
         Long frozenAt = clocks.isFrozen(account) ? times.of(account) : null;
-        List<Queue> affected = lead > 0 ? queues.ofAccount(account) : List.of();
+        List<Queue> affected = lead > 0 ? query(() -> queues.ofAccount(account)) : List.of();
         clocks.reset(account);
-        // Writes that used the old clock must commit first. Otherwise their times would not be moved back, and their
-        // messages would stay hidden.
-        return CompletableFuture.allOf(
-                        affected.stream().map(messages::awaitWrites).toArray(CompletableFuture[]::new))
-                .thenRunAsync(() -> savedClocks.forget(account, lead), executor)
-                .whenComplete((movedBack, failure) -> {
-                    if (failure != null) {
-                        clocks.restore(account, lead, frozenAt);
-                    }
-                });
+        try {
+            // Writes that used the old clock must commit first. Otherwise their times would not be moved back, and
+            // their messages would stay hidden.
+            affected.stream().map(messages::awaitWrites).toList().forEach(Futures::await);
+            update(() -> savedClocks.forget(account, lead));
+        } catch (RuntimeException failure) {
+            clocks.restore(account, lead, frozenAt);
+            throw failure;
+        }
     }
 
-    private <T> CompletableFuture<T> runSerially(String account, Supplier<CompletableFuture<T>> call) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        CompletableFuture<?> before = Objects.requireNonNullElse(latest.put(account, done), READY);
-        return before.thenComposeAsync(ended -> call.get(), executor).whenComplete((result, failure) -> {
-            latest.remove(account, done);
-            done.complete(null);
-        });
+    private <T> T exclusively(String account, Supplier<T> call) {
+        return Locks.holding(locks.get(account), Futures.MAX_WAIT, call);
     }
 
-    /** Returns the counts that {@link #advance} would report, without moving the clock. Blocks on the database. */
-    public Due preview(String account, Duration by) {
-        long now = clocks.now(account);
-        return accounts.due(account, now, now + by.toMillis());
+    private <T> T query(Callable<T> query) {
+        return Futures.await(executor.submit(query));
     }
 
-    private CompletableFuture<Due> advanceNow(String account, long millis) {
-        long now = clocks.now(account);
-        long until = now + millis;
-        Due due = accounts.due(account, now, until);
-        savedClocks.save(account, until); // first, so that no stored time is ahead of the saved clock
-        return consumers
-                .keepHidden(account, until, maxWait)
-                .thenComposeAsync(hidden -> pushes.fastForward(account, until, maxWait, executor), executor)
-                .thenComposeAsync(
-                        pushed -> {
-                            clocks.skipTo(account, until);
-                            return moveDueDeadLetters(account); // before expiry: the target may retain them longer
-                        },
-                        executor)
-                .thenRunAsync(
-                        () -> {
-                            if (due.expired() > 0) {
-                                accounts.removeExpired(account, until);
-                            }
-                            clocks.advanceTo(account, until); // only now are the receivers woken
-                        },
-                        executor)
-                .thenCompose(advanced -> receivers.serve(account))
-                .thenCompose(served -> consumers.awaitIdle(account, maxWait))
-                .thenApply(idle -> due);
-    }
-
-    private CompletableFuture<Void> moveDueDeadLetters(String account) {
-        return CompletableFuture.allOf(queues.ofAccount(account).stream()
-                .filter(queue -> queue.key().provider().deadLettersOnTimeout()
-                        && queue.settings().redrive() != null)
-                .map(queue -> messages.deadLetterExhausted(queue, queue.primary()))
-                .toArray(CompletableFuture[]::new));
+    private void update(Runnable update) {
+        Futures.await(executor.submit(update));
     }
 }

@@ -112,7 +112,7 @@ final class FastForward {
         return CompletableFuture.allOf(running.stream().map(Running::ended).toArray(CompletableFuture[]::new))
                 .exceptionally(notStored -> null)
                 .completeOnTimeout(null, maxWait.toMillis(), TimeUnit.MILLISECONDS)
-                .thenRun(() -> leaveUnfinishedToDispatcher(running));
+                .thenRunAsync(() -> leaveUnfinishedToDispatcher(running), executor);
     }
 
     private synchronized void leaveUnfinishedToDispatcher(List<Running> running) {

@@ -34,7 +34,11 @@ final class InFlightPushes {
         }
     }
 
-    /** An attempt that a caller may wait for. */
+    /**
+     * An attempt that a caller may wait for.
+     *
+     * @param ended completes under a lock, so its callbacks must change threads before they take another
+     */
     record Running(long subscriptionId, CompletableFuture<?> ended) {}
 
     /** The slot and the memory reserved for one push. Closing it twice is harmless. */
@@ -169,7 +173,7 @@ final class InFlightPushes {
         inProgress.remove(key);
         CompletableFuture<?> ended = awaited.remove(key);
         if (ended != null) {
-            ended.completeAsync(() -> null);
+            ended.complete(null);
         }
     }
 

@@ -150,16 +150,6 @@ class PushService implements MeterBinder, AutoCloseable {
         return shortTransactions.submit(() -> repository.discard(topicId, subscriptionId));
     }
 
-    /** Summarizes the pending pushes of each subscription. Subscriptions without any are left out. */
-    public CompletableFuture<List<WaitingPushes>> waiting(long topicId, List<Long> subscriptionIds) {
-        return shortTransactions.submit(() -> repository.waiting(topicId, subscriptionIds));
-    }
-
-    /** Counts each topic's messages with pending pushes. Topics without any are left out. */
-    CompletableFuture<Map<Long, Long>> count(List<Long> topicIds) {
-        return shortTransactions.submit(() -> repository.count(topicIds));
-    }
-
     private <R, T> CompletableFuture<T> submitUnlessEmpty(List<R> rows, Function<List<R>, T> statements, T nothing) {
         return rows.isEmpty()
                 ? CompletableFuture.completedFuture(nothing)

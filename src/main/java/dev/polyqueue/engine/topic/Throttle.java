@@ -22,6 +22,7 @@ final class Throttle {
 
     private final BiFunction<Topic, Subscription, OptionalInt> limits;
     private final Map<Long, Window> bySubscription = Caffeine.newBuilder()
+            .executor(Runnable::run)
             .maximumSize(MAX_SUBSCRIPTIONS)
             .<Long, Window>build()
             .asMap();

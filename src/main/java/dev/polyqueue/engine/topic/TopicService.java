@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,7 @@ public class TopicService {
     private final TopicRepository repository;
     private final TopicCache cache;
     private final TopicLoader loader;
-    private final PushService pushes;
+    private final PushRepository pushes;
     private final Confirmations confirmations;
     private final ChangeCounter changes;
     private final Clocks clocks;
@@ -39,7 +38,7 @@ public class TopicService {
             TopicRepository repository,
             TopicCache cache,
             TopicLoader loader,
-            PushService pushes,
+            PushRepository pushes,
             Confirmations confirmations,
             ChangeCounter changes,
             Clocks clocks) {
@@ -192,16 +191,18 @@ public class TopicService {
     }
 
     /** Counts each topic's messages with pending pushes, by topic ID. Topics without any are left out. */
-    public CompletableFuture<Map<Long, Long>> messageCounts(List<Topic> topics) {
+    @Transactional(readOnly = true)
+    public Map<Long, Long> messageCounts(List<Topic> topics) {
         return topics.isEmpty()
-                ? CompletableFuture.completedFuture(Map.of())
+                ? Map.of()
                 : pushes.count(topics.stream().map(Topic::id).toList());
     }
 
     /** Summarizes the pending pushes of each subscription. Subscriptions without any are left out. */
-    public CompletableFuture<List<WaitingPushes>> waiting(Topic topic) {
+    @Transactional(readOnly = true)
+    public List<WaitingPushes> waiting(Topic topic) {
         return topic.subscriptions().isEmpty()
-                ? CompletableFuture.completedFuture(List.of())
+                ? List.of()
                 : pushes.waiting(
                         topic.id(),
                         topic.subscriptions().stream().map(Subscription::id).toList());

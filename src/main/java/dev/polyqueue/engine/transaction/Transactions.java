@@ -2,9 +2,11 @@ package dev.polyqueue.engine.transaction;
 
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Transactions for services that need several in one method, or none on their fast path. They behave like those of
@@ -18,6 +20,13 @@ public final class Transactions {
     public Transactions(TransactionOperations template, DatabaseTimeouts timeouts) {
         this.template = template;
         this.retry = new TransactionRetry(timeouts);
+    }
+
+    /** Transactions that may take as long as it takes to read or change a whole queue. */
+    public static Transactions forWholeQueue(PlatformTransactionManager manager, DatabaseTimeouts timeouts) {
+        TransactionTemplate template = new TransactionTemplate(manager);
+        template.setTimeout(DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
+        return new Transactions(template, timeouts);
     }
 
     /** Runs statements in one transaction. */

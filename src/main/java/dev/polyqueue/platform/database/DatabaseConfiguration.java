@@ -2,6 +2,7 @@ package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.transaction.Batch;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
@@ -118,12 +119,16 @@ class DatabaseConfiguration {
         return new TransactionExecutor("query", 3, transactions, timeouts);
     }
 
-    /** Runs work that reads or changes a whole queue, so that it does not delay the short queries. */
+    /** Runs work that changes a whole queue, so that it does not delay the short queries. */
     @Bean
     TransactionExecutor longTransactions(PlatformTransactionManager manager, DatabaseTimeouts timeouts) {
-        TransactionTemplate transactions = new TransactionTemplate(manager);
-        transactions.setTimeout(DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
-        return new TransactionExecutor("scan", 4, new Transactions(transactions, timeouts), timeouts);
+        return new TransactionExecutor("scan", 2, Transactions.forWholeQueue(manager, timeouts), timeouts);
+    }
+
+    /** Runs the requests that read or count messages, so that they take neither all of Tomcat's threads nor all connections. */
+    @Bean
+    WorkerPool readPool(DatabaseTimeouts timeouts) {
+        return WorkerPool.fixed("read", 6, timeouts.request());
     }
 
     @Bean

@@ -19,6 +19,7 @@ final class FailureLimit {
     /** @param perMinute the number of failures allowed per minute, which is also the burst size */
     FailureLimit(int perMinute, TimeMeter time) {
         this.buckets = Caffeine.newBuilder()
+                .executor(Runnable::run)
                 .maximumSize(MAX_KEYS)
                 .expireAfterAccess(PERIOD)
                 .ticker(time::currentTimeNanos)

@@ -35,6 +35,7 @@ final class PasswordAuthenticationProvider implements AuthenticationProvider {
     private final FailureLimit names;
     private final String salt = KeyGenerators.string().generateKey();
     private final Cache<String, FileUser> verified = Caffeine.newBuilder()
+            .executor(Runnable::run)
             .maximumSize(1_000)
             .expireAfterAccess(Duration.ofMinutes(10))
             .build();

@@ -32,6 +32,7 @@ final class PendingAuthorizationRequests implements AuthorizationRequestReposito
     private static final int MAX_CHARACTERS = 1_000_000;
 
     private final Cache<String, OAuth2AuthorizationRequest> pending = Caffeine.newBuilder()
+            .executor(Runnable::run)
             .maximumWeight(MAX_CHARACTERS)
             .<String, OAuth2AuthorizationRequest>weigher(
                     (id, request) -> request.getAuthorizationRequestUri().length())

@@ -62,7 +62,7 @@ class TriggerClockIT extends TriggerFixture {
         send(queue, "a");
         endpoint.awaitInvocations(1);
 
-        impatientClock().advance(tools.number, Duration.ofDays(2)).join();
+        impatientClock().advance(tools.number, Duration.ofDays(2));
 
         assertThat(tools.receive(url(queue))).isEmpty();
         answer.complete(SUCCESS);

@@ -133,7 +133,7 @@ final class TopicFixture {
     }
 
     long storedMessages(Topic topic) {
-        return get(topics.messageCounts(List.of(topic))).getOrDefault(topic.id(), 0L);
+        return topics.messageCounts(List.of(topic)).getOrDefault(topic.id(), 0L);
     }
 
     static <T> T get(CompletableFuture<T> future) {

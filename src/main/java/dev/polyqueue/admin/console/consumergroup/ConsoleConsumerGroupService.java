@@ -19,7 +19,6 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -80,7 +79,7 @@ class ConsoleConsumerGroupService {
         editor.delete(queue, QueueCatalog.consumerGroup(queue, group));
     }
 
-    CompletableFuture<FilterTrial> tryFilter(QueueReference reference, String filter, Map<String, String> parameters) {
+    FilterTrial tryFilter(QueueReference reference, String filter, Map<String, String> parameters) {
         Queue queue = catalog.find(reference);
         AttributeFilter compiled = actions(queue).filter(filter);
         List<Attribute> attributes = parameters.entrySet().stream()
@@ -89,14 +88,11 @@ class ConsoleConsumerGroupService {
                         parameter.getKey().substring(ATTRIBUTE.length()), "String", parameter.getValue()))
                 .toList();
         boolean selects = compiled.selects(new Attributes(attributes, Map.of()));
-        return search.next(queue, queue.primary(), LATEST, null, MAX_TRIED).thenApply(step -> {
-            List<TriedMessage> tried = step.messages().stream()
-                    .map(found -> tried(queue, found, compiled))
-                    .toList();
-            int selected = (int) tried.stream().filter(TriedMessage::selected).count();
-            return new FilterTrial(
-                    selects, selected, tried.size(), tried.subList(0, Math.min(tried.size(), MAX_SHOWN)));
-        });
+        List<TriedMessage> tried = search.next(queue, queue.primary(), LATEST, null, MAX_TRIED).messages().stream()
+                .map(found -> tried(queue, found, compiled))
+                .toList();
+        int selected = (int) tried.stream().filter(TriedMessage::selected).count();
+        return new FilterTrial(selects, selected, tried.size(), tried.subList(0, Math.min(tried.size(), MAX_SHOWN)));
     }
 
     private TriedMessage tried(Queue queue, FoundMessage found, AttributeFilter filter) {

@@ -5,7 +5,7 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -77,10 +77,10 @@ class ConsumerGroupsController {
      * @param parameters {@code attribute.<name>} is an attribute of the sample message
      */
     @GetMapping("/filter")
-    CompletableFuture<FilterTrial> tryFilter(
+    Callable<FilterTrial> tryFilter(
             QueueReference reference,
             @RequestParam String filter,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters) {
-        return groups.tryFilter(reference, filter, parameters);
+        return () -> groups.tryFilter(reference, filter, parameters);
     }
 }

@@ -2,7 +2,6 @@ package dev.polyqueue.admin.console.diagram;
 
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -29,7 +28,7 @@ class DiagramController {
      * @param account an account, or {@code default} for the default accounts. By default, all
      */
     @GetMapping("/_polyqueue/diagram")
-    CompletableFuture<Diagram> showDiagram(
+    Diagram showDiagram(
             @RequestParam(defaultValue = "") String search, @RequestParam(required = false) @Nullable String account) {
         return diagrams.diagram(search, account);
     }

@@ -1,5 +1,7 @@
 package dev.polyqueue.admin.console.diagram;
 
+import dev.polyqueue.admin.console.queue.QueueCounts.Group;
+import dev.polyqueue.engine.message.MessageCounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,23 +15,43 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Collects all nodes and edges, and selects those to show. Nodes are built lazily, so only shown ones are counted. */
 final class DiagramGraph {
 
     private static final int MAX_NODES = 100;
 
-    private record Vertex(String name, Supplier<CompletableFuture<DiagramNode>> node) {}
+    /**
+     * @param group the consumer group to count for the node, if any
+     * @param node builds the node from the counts, which are by consumer group ID
+     */
+    private record Vertex(
+            String name, @Nullable Group group, Function<Map<Integer, MessageCounts>, DiagramNode> node) {}
 
     private final Map<String, Vertex> vertices = new LinkedHashMap<>();
     private final Set<DiagramEdge> edges = new LinkedHashSet<>();
 
     /** Nodes that are added earlier are preferred if not all can be shown. Of two with one ID, the first stays. */
-    void addNode(String id, String name, Supplier<CompletableFuture<DiagramNode>> node) {
-        vertices.putIfAbsent(id, new Vertex(name, node));
+    void addNode(String id, String name, Supplier<DiagramNode> node) {
+        vertices.putIfAbsent(id, new Vertex(name, null, counts -> node.get()));
+    }
+
+    void addGroupNode(String id, String name, Group group) {
+        vertices.putIfAbsent(
+                id,
+                new Vertex(
+                        name,
+                        group,
+                        counts -> DiagramNode.ofGroup(
+                                id,
+                                name,
+                                group.queue().key(),
+                                group.consumerGroup(),
+                                counts.get(group.consumerGroup().id()))));
     }
 
     void addEdge(DiagramEdge edge) {
@@ -46,21 +68,23 @@ final class DiagramGraph {
                         && edge.to().equals(id));
     }
 
-    CompletableFuture<Diagram> diagram(String search) {
+    /** @param counter counts the messages of consumer groups, by their IDs */
+    Diagram diagram(String search, Function<List<Group>, Map<Integer, MessageCounts>> counter) {
         edges.removeIf(edge -> !vertices.containsKey(edge.to())); // to a queue that was deleted
         Set<String> selected = select(search.toLowerCase(Locale.ROOT));
         Set<String> shown = selected.stream().limit(MAX_NODES).collect(Collectors.toCollection(TreeSet::new));
-        List<CompletableFuture<DiagramNode>> nodes = shown.stream()
-                .map(id -> Objects.requireNonNull(vertices.get(id)).node().get())
+        List<Vertex> nodes = shown.stream()
+                .map(id -> Objects.requireNonNull(vertices.get(id)))
                 .toList();
-        return CompletableFuture.allOf(nodes.toArray(CompletableFuture[]::new))
-                .thenApply(counted -> new Diagram(
-                        nodes.stream().map(CompletableFuture::join).toList(),
-                        edges.stream()
-                                .filter(edge -> shown.contains(edge.from()) && shown.contains(edge.to()))
-                                .sorted(Comparator.comparing(DiagramEdge::from).thenComparing(DiagramEdge::to))
-                                .toList(),
-                        selected.size()));
+        Map<Integer, MessageCounts> counts = counter.apply(
+                nodes.stream().map(Vertex::group).filter(Objects::nonNull).toList());
+        return new Diagram(
+                nodes.stream().map(vertex -> vertex.node().apply(counts)).toList(),
+                edges.stream()
+                        .filter(edge -> shown.contains(edge.from()) && shown.contains(edge.to()))
+                        .sorted(Comparator.comparing(DiagramEdge::from).thenComparing(DiagramEdge::to))
+                        .toList(),
+                selected.size());
     }
 
     /**

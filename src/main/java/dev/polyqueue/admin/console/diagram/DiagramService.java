@@ -29,7 +29,6 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -63,7 +62,7 @@ class DiagramService {
         this.apis = apis;
     }
 
-    CompletableFuture<Diagram> diagram(String search, @Nullable String account) {
+    Diagram diagram(String search, @Nullable String account) {
         AccountFilter accounts = AccountFilter.of(account, apis);
         Map<Long, Depth> depths = counts.latest();
         Stream<Entry> queues = catalog.all().stream()
@@ -75,9 +74,9 @@ class DiagramService {
                         entry -> addQueue(graph, entry, depths.get(entry.queue().id())));
         functions.mappings(queue -> graph.hasNode(id(queue))).forEach(mapping -> addMapping(graph, mapping));
         List<Topic> found = topics.search(accounts.names(), "", MAX_TOPICS);
-        CompletableFuture<Map<Long, Long>> waiting = topics.messageCounts(found);
+        Map<Long, Long> waiting = topics.messageCounts(found);
         found.forEach(topic -> addTopic(graph, topic, waiting));
-        return graph.diagram(search);
+        return graph.diagram(search, groups -> counts.ofGroups(groups, COUNT_TIMEOUT));
     }
 
     private void addQueue(DiagramGraph graph, Entry entry, @Nullable Depth depth) {
@@ -85,7 +84,7 @@ class DiagramService {
         String id = id(queue.key());
         graph.addNode(id, entry.name(), () -> {
             QueueView view = QueueView.of(entry, depth, counts);
-            return CompletableFuture.completedFuture(DiagramNode.ofQueue(id, view, graph.getsDeadLetters(id)));
+            return DiagramNode.ofQueue(id, view, graph.getsDeadLetters(id));
         });
         Redrive redrive = queue.settings().redrive();
         if (redrive != null && redrive.deadLetterQueue() != null) {
@@ -126,11 +125,7 @@ class DiagramService {
     /** Returns the ID of the node. */
     private String addGroupNode(DiagramGraph graph, Queue queue, ConsumerGroup group, String name) {
         String id = id(queue.key()) + "/" + group.name();
-        graph.addNode(
-                id,
-                name,
-                () -> counts.ofGroup(queue, group, COUNT_TIMEOUT)
-                        .thenApply(counted -> DiagramNode.ofGroup(id, name, queue.key(), group, counted)));
+        graph.addGroupNode(id, name, new QueueCounts.Group(queue, group));
         return id;
     }
 
@@ -143,12 +138,12 @@ class DiagramService {
     }
 
     /** @param waiting the number of undelivered messages, by topic ID */
-    private void addTopic(DiagramGraph graph, Topic topic, CompletableFuture<Map<Long, Long>> waiting) {
+    private void addTopic(DiagramGraph graph, Topic topic, Map<Long, Long> waiting) {
         String id = "topic/" + topic.id();
         graph.addNode(
                 id,
                 topic.key().name(),
-                () -> waiting.thenApply(all -> DiagramNode.ofTopic(id, topic.key(), all.getOrDefault(topic.id(), 0L))));
+                () -> DiagramNode.ofTopic(id, topic.key(), waiting.getOrDefault(topic.id(), 0L)));
         topicApis
                 .of(topic)
                 .subscriptions(topic)
@@ -182,7 +177,7 @@ class DiagramService {
 
     /** Adds a node that has nothing to count, and returns its ID. */
     private static String add(DiagramGraph graph, DiagramNode node) {
-        graph.addNode(node.id(), node.name(), () -> CompletableFuture.completedFuture(node));
+        graph.addNode(node.id(), node.name(), () -> node);
         return node.id();
     }
 

@@ -6,12 +6,14 @@ import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,7 +36,7 @@ import org.springframework.stereotype.Service;
 class AllQueuesSearchService {
 
     /** No further queue is searched after this time. The client then requests the rest. */
-    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration MAX_TIME = Duration.ofMillis(500);
 
     /** The ID of the consumer group to continue with, and optionally the key of the last message read there. */
     private static final Pattern CURSOR = Pattern.compile("([0-9]{1,9})(?::(.+))?");
@@ -51,8 +51,7 @@ class AllQueuesSearchService {
         this.apis = apis;
     }
 
-    CompletableFuture<SearchResults> search(
-            Map<String, String> parameters, @Nullable String account, String after, int limit) {
+    SearchResults search(Map<String, String> parameters, @Nullable String account, String after, int limit) {
         Matcher cursor = CURSOR.matcher(after);
         if (!cursor.matches()) {
             throw new InvalidRequestException("after must be the value of next in an earlier response");
@@ -75,7 +74,13 @@ class AllQueuesSearchService {
                 .sorted(Comparator.comparingInt(Target::id))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         boolean resumes = !targets.isEmpty() && targets.element().id() == firstId;
-        return new Search(queues.size(), targets, filters, limit).continueAfter(resumes ? position : null);
+        List<SearchResult> results = new ArrayList<>();
+        String next = searchInTurn(targets, filters, resumes ? position : null, limit, results);
+        long remaining = targets.stream()
+                .map(target -> target.entry.queue().id())
+                .distinct()
+                .count();
+        return new SearchResults(results, queues.size(), remaining, next);
     }
 
     /** A consumer group to search. Searching them by ID keeps a cursor valid while queues are created and deleted. */
@@ -86,54 +91,36 @@ class AllQueuesSearchService {
         }
     }
 
-    /** Searches one consumer group after the other until there are enough results or the time is over. */
-    private final class Search {
-
-        private final int queues;
-        private final Deque<Target> targets;
-        private final Map<Provider, MessageFilter> filters;
-        private final int limit;
-        private final long start = System.nanoTime();
-        private final List<SearchResult> results = new ArrayList<>();
-
-        Search(int queues, Deque<Target> targets, Map<Provider, MessageFilter> filters, int limit) {
-            this.queues = queues;
-            this.targets = targets;
-            this.filters = filters;
-            this.limit = limit;
-        }
-
-        CompletableFuture<SearchResults> continueAfter(@Nullable MessagePosition position) {
-            Target target = targets.peek();
-            if (target == null) {
-                return page(null);
-            }
+    /**
+     * Searches and removes one target after the other, until there are enough results or the time is up.
+     *
+     * @param position where to continue in the first target
+     * @return the cursor for the next request; null if all targets were searched
+     */
+    private @Nullable String searchInTurn(
+            Deque<Target> targets,
+            Map<Provider, MessageFilter> filters,
+            @Nullable MessagePosition position,
+            int limit,
+            List<SearchResult> results) {
+        Deadline deadline = Deadline.after(MAX_TIME);
+        while (!targets.isEmpty()) {
+            Target target = targets.element();
             Queue queue = target.entry.queue();
             MessageFilter filter =
                     Objects.requireNonNull(filters.get(queue.key().provider()));
-            return search.page(queue, target.consumerGroup, filter, position, limit - results.size())
-                    .thenComposeAsync(found -> add(target, found));
-        }
-
-        private CompletableFuture<SearchResults> add(Target target, MessagePage found) {
+            MessagePage found = search.page(queue, target.consumerGroup, filter, position, limit - results.size());
             found.messages().forEach(message -> results.add(result(target, found.now(), message)));
             if (found.next() != null) {
-                return page(target.id() + ":" + found.next());
+                return target.id() + ":" + found.next();
             }
             targets.remove();
-            boolean isOver = results.size() >= limit || System.nanoTime() - start > MAX_NANOS;
-            return isOver && !targets.isEmpty()
-                    ? page(String.valueOf(targets.element().id()))
-                    : continueAfter(null);
+            position = null;
+            if (results.size() >= limit || deadline.hasPassed()) {
+                break;
+            }
         }
-
-        private CompletableFuture<SearchResults> page(@Nullable String next) {
-            long remaining = targets.stream()
-                    .map(target -> target.entry.queue().id())
-                    .distinct()
-                    .count();
-            return CompletableFuture.completedFuture(new SearchResults(results, queues, remaining, next));
-        }
+        return targets.isEmpty() ? null : String.valueOf(targets.element().id());
     }
 
     private SearchResult result(Target target, Instant now, MessageView message) {

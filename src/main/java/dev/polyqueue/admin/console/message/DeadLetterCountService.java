@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console.message;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
@@ -14,14 +15,13 @@ import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -35,7 +35,7 @@ class DeadLetterCountService {
     private static final int MAX_ATTRIBUTES = 100;
 
     /** The counts so far are returned after this time. The client then requests the rest. */
-    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Duration MAX_TIME = Duration.ofMillis(250);
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
@@ -47,7 +47,7 @@ class DeadLetterCountService {
         this.apis = apis;
     }
 
-    CompletableFuture<DeadLetterCounts> count(
+    DeadLetterCounts count(
             QueueReference reference, @Nullable String group, @Nullable String by, @Nullable String after) {
         MessagePosition start = MessageKeys.parseCursor(after);
         Queue queue = catalog.find(reference);
@@ -65,10 +65,8 @@ class DeadLetterCountService {
         private final ConsumerGroup consumerGroup;
         private final SearchCriteria all;
         private final @Nullable String attribute;
-        private final long start = System.nanoTime();
         private final Map<Cause, DeadLetterKind> kinds = new LinkedHashMap<>();
         private final Set<String> attributes = new TreeSet<>();
-        private int read;
 
         Count(Queue queue, ConsumerGroup consumerGroup, SearchCriteria all, @Nullable String attribute) {
             this.queue = queue;
@@ -77,22 +75,20 @@ class DeadLetterCountService {
             this.attribute = attribute == null || attribute.isEmpty() ? null : attribute;
         }
 
-        CompletableFuture<DeadLetterCounts> continueAfter(@Nullable MessagePosition position) {
-            return search.next(queue, consumerGroup, all, position, MAX_PER_STEP)
-                    .thenComposeAsync(this::add);
-        }
-
-        private CompletableFuture<DeadLetterCounts> add(SearchPage step) {
-            step.messages().stream().map(FoundMessage::message).forEach(this::add);
-            read += step.read();
-            MessagePosition end = step.end();
-            return end == null || kinds.size() >= MAX_KINDS || System.nanoTime() - start > MAX_NANOS
-                    ? CompletableFuture.completedFuture(new DeadLetterCounts(
-                            List.copyOf(kinds.values()),
-                            attributes,
-                            read,
-                            end == null ? null : MessageKeys.format(end)))
-                    : continueAfter(end);
+        DeadLetterCounts continueAfter(@Nullable MessagePosition position) {
+            Deadline deadline = Deadline.after(MAX_TIME);
+            int read = 0;
+            do {
+                SearchPage step = search.next(queue, consumerGroup, all, position, MAX_PER_STEP);
+                step.messages().stream().map(FoundMessage::message).forEach(this::add);
+                read += step.read();
+                position = step.end();
+            } while (position != null && kinds.size() < MAX_KINDS && !deadline.hasPassed());
+            return new DeadLetterCounts(
+                    List.copyOf(kinds.values()),
+                    attributes,
+                    read,
+                    position == null ? null : MessageKeys.format(position));
         }
 
         private void add(Message message) {

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console.message;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -33,11 +33,11 @@ class DeadLettersController {
      * @param after the value of {@code next} in the previous response
      */
     @GetMapping
-    CompletableFuture<DeadLetterCounts> countDeadLetters(
+    Callable<DeadLetterCounts> countDeadLetters(
             QueueReference reference,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String by,
             @RequestParam(required = false) @Nullable String after) {
-        return deadLetters.count(reference, group, by, after);
+        return () -> deadLetters.count(reference, group, by, after);
     }
 }

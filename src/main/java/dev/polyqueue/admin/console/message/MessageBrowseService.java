@@ -5,6 +5,7 @@ import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -14,12 +15,12 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -31,7 +32,7 @@ class MessageBrowseService {
     static final int MAX_PAGE = 500;
 
     /** A page is returned after this time even if it is not full. The client then requests the rest. */
-    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Duration MAX_TIME = Duration.ofMillis(250);
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
@@ -53,7 +54,7 @@ class MessageBrowseService {
         this.history = history;
     }
 
-    CompletableFuture<MessagePage> list(
+    MessagePage list(
             QueueReference reference,
             Map<String, String> parameters,
             @Nullable String group,
@@ -65,64 +66,46 @@ class MessageBrowseService {
         return page(queue, QueueCatalog.consumerGroup(queue, group), filter, start, limit);
     }
 
-    CompletableFuture<MessageView> show(QueueReference reference, String key, @Nullable String group, boolean body) {
+    MessageView show(QueueReference reference, String key, @Nullable String group, boolean body) {
         MessagePosition position = MessageKeys.parse(key);
         Queue queue = catalog.find(reference);
-        return search.find(queue, QueueCatalog.consumerGroup(queue, group), position, body)
-                .thenApply(found -> {
-                    @Nullable List<EventView> events = history == null ? null : history.of(queue, position.id());
-                    String id = apis.messageId(queue, position.id());
-                    if (found.isPresent()) {
-                        return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events);
-                    }
-                    if (events == null || events.isEmpty()) {
-                        throw InvalidRequestException.notFound(
-                                "Message " + id + " is not in the queue. It was deleted, moved or has expired");
-                    }
-                    return MessageView.gone(id, position, events);
-                });
+        Optional<FoundMessage> found = search.find(queue, QueueCatalog.consumerGroup(queue, group), position, body);
+        @Nullable List<EventView> events = history == null ? null : history.of(queue, position.id());
+        String id = apis.messageId(queue, position.id());
+        if (found.isPresent()) {
+            return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events);
+        }
+        if (events == null || events.isEmpty()) {
+            throw InvalidRequestException.notFound(
+                    "Message " + id + " is not in the queue. It was deleted, moved or has expired");
+        }
+        return MessageView.gone(id, position, events);
     }
 
-    /** @param after the end of the previous page; null for the first page */
-    CompletableFuture<MessagePage> page(
+    /**
+     * Fills one page with short queries, until it is full or the time is up.
+     *
+     * @param after the end of the previous page; null for the first page
+     */
+    MessagePage page(
             Queue queue,
             ConsumerGroup consumerGroup,
             MessageFilter filter,
             @Nullable MessagePosition after,
             int limit) {
-        return new Search(queue, consumerGroup, filter, limit).continueAfter(after);
-    }
-
-    /** Fills one page with short queries, until it is full or the time is up. */
-    private final class Search {
-
-        private final Queue queue;
-        private final ConsumerGroup consumerGroup;
-        private final MessageFilter filter;
-        private final int limit;
-        private final long start = System.nanoTime();
-        private final List<MessageView> messages = new ArrayList<>();
-        private int read;
-        private int rejected;
-
-        Search(Queue queue, ConsumerGroup consumerGroup, MessageFilter filter, int limit) {
-            this.queue = queue;
-            this.consumerGroup = consumerGroup;
-            this.filter = filter;
-            this.limit = limit;
-        }
-
-        CompletableFuture<MessagePage> continueAfter(@Nullable MessagePosition position) {
+        Deadline deadline = Deadline.after(MAX_TIME);
+        List<MessageView> messages = new ArrayList<>();
+        MessagePosition end = after;
+        int read = 0;
+        int rejected = 0;
+        long now;
+        do {
             // Fetch more candidates at once if many of the earlier ones were rejected.
             int wanted = Math.min(MAX_PAGE, limit - messages.size() + rejected);
-            return search.next(queue, consumerGroup, filter.criteria(), position, wanted)
-                    .thenComposeAsync(this::add);
-        }
-
-        private CompletableFuture<MessagePage> add(SearchPage step) {
-            long now = clocks.now(queue.account());
+            SearchPage step = search.next(queue, consumerGroup, filter.criteria(), end, wanted);
+            now = clocks.now(queue.account());
             read += step.read();
-            MessagePosition end = step.end();
+            end = step.end();
             int unused = step.messages().size();
             for (FoundMessage found : step.messages()) {
                 unused--;
@@ -138,11 +121,7 @@ class MessageBrowseService {
                     break;
                 }
             }
-            boolean over = end == null || messages.size() >= limit || System.nanoTime() - start > MAX_NANOS;
-            return over
-                    ? CompletableFuture.completedFuture(new MessagePage(
-                            messages, Instant.ofEpochMilli(now), read, end == null ? null : MessageKeys.format(end)))
-                    : continueAfter(end);
-        }
+        } while (end != null && messages.size() < limit && !deadline.hasPassed());
+        return new MessagePage(messages, Instant.ofEpochMilli(now), read, end == null ? null : MessageKeys.format(end));
     }
 }

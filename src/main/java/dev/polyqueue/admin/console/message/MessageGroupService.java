@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -58,15 +57,15 @@ class MessageGroupService {
         this.history = history;
     }
 
-    CompletableFuture<MessageGroupPage> list(
+    MessageGroupPage list(
             QueueReference reference, String text, boolean blocked, MessageGroupSort order, long after, int limit) {
         Queue queue = catalog.find(reference);
         if (!queue.isFifo()) {
             throw new InvalidRequestException(
                     apis.queueName(queue) + " has no message groups, because it is not a FIFO queue");
         }
-        return search.groups(queue, queue.primary(), text.strip(), blocked, order.order(), after, limit)
-                .thenApplyAsync(found -> page(queue, found, limit));
+        MessageGroups found = search.groups(queue, queue.primary(), text.strip(), blocked, order.order(), after, limit);
+        return page(queue, found, limit);
     }
 
     private MessageGroupPage page(Queue queue, MessageGroups found, int limit) {

@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console.message;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -34,13 +34,13 @@ class MessageGroupsController {
      * @param limit the maximum number of entries in the response
      */
     @GetMapping
-    CompletableFuture<MessageGroupPage> listMessageGroups(
+    Callable<MessageGroupPage> listMessageGroups(
             QueueReference reference,
             @RequestParam(name = "search", defaultValue = "") String text,
             @RequestParam(defaultValue = "false") boolean blocked,
             @RequestParam(defaultValue = "oldest") MessageGroupSort order,
             @RequestParam(defaultValue = "0") long after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = 500) int limit) {
-        return groups.list(reference, text, blocked, order, after, limit);
+        return () -> groups.list(reference, text, blocked, order, after, limit);
     }
 }

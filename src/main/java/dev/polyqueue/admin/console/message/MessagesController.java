@@ -5,7 +5,7 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -45,13 +45,13 @@ class MessagesController {
      * @param limit the maximum number of entries in the response
      */
     @GetMapping
-    CompletableFuture<MessagePage> listMessages(
+    Callable<MessagePage> listMessages(
             QueueReference reference,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = MessageBrowseService.MAX_PAGE) int limit) {
-        return messages.list(reference, parameters, group, after, limit);
+        return () -> messages.list(reference, parameters, group, after, limit);
     }
 
     /**
@@ -63,11 +63,11 @@ class MessagesController {
      * @param body whether to include the body
      */
     @GetMapping("/{message}")
-    CompletableFuture<MessageView> showMessage(
+    Callable<MessageView> showMessage(
             QueueReference reference,
             @PathVariable("message") String key,
             @RequestParam(required = false) @Nullable String group,
             @RequestParam(defaultValue = "true") boolean body) {
-        return messages.show(reference, key, group, body);
+        return () -> messages.show(reference, key, group, body);
     }
 }

@@ -4,7 +4,7 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -36,11 +36,11 @@ class SearchController {
      * @param limit the maximum number of entries in the response
      */
     @GetMapping("/_polyqueue/search")
-    CompletableFuture<SearchResults> searchAllQueues(
+    Callable<SearchResults> searchAllQueues(
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable String account,
             @RequestParam(defaultValue = "0") String after,
             @RequestParam(defaultValue = "50") @Range(min = 1, max = MessageBrowseService.MAX_PAGE) int limit) {
-        return search.search(parameters, account, after, limit);
+        return () -> search.search(parameters, account, after, limit);
     }
 }

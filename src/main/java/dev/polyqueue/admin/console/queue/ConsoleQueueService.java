@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +121,7 @@ class ConsoleQueueService {
         return depth != null && depth.total() == 0 && counts.events(Event.DROPPED, queue.id()) == 0;
     }
 
-    CompletableFuture<QueueDetails> details(QueueReference reference) {
+    QueueDetails details(QueueReference reference) {
         Queue queue = catalog.find(reference);
         Entry entry = catalog.currentEntry(queue);
         MoveTask redrive = redrives.latest(queue, 1).stream().findFirst().orElse(null);
@@ -133,29 +132,33 @@ class ConsoleQueueService {
                 .map(functions::describe)
                 .toList();
         Depth cached = counts.latest().get(queue.id());
-        return consumerGroups(queue)
-                .thenApply(groups -> QueueDetails.of(
-                        QueueView.of(entry, currentDepth(queue, groups, cached), counts),
-                        queue,
-                        apis.of(queue),
-                        clocks.now(queue.account()),
-                        groups,
-                        mappings,
-                        latestTasks,
-                        redrive));
+        List<ConsumerGroupView> groups = consumerGroups(queue);
+        return QueueDetails.of(
+                QueueView.of(entry, currentDepth(queue, groups, cached), counts),
+                queue,
+                apis.of(queue),
+                clocks.now(queue.account()),
+                groups,
+                mappings,
+                latestTasks,
+                redrive);
     }
 
-    private CompletableFuture<List<ConsumerGroupView>> consumerGroups(Queue queue) {
+    private List<ConsumerGroupView> consumerGroups(Queue queue) {
         List<ConsumerGroup> owners =
                 apis.of(queue) instanceof ConsumerGroupActions api ? api.sortedGroups(queue) : queue.consumerGroups();
-        List<CompletableFuture<ConsumerGroupView>> groups = owners.stream()
+        List<ConsumerGroup> groups = owners.stream()
                 .flatMap(owner -> Stream.concat(Stream.of(owner), queue.deadLetterGroup(owner).stream()))
-                .map(group -> counts.ofGroup(queue, group, COUNT_TIMEOUT)
-                        .thenApply(counted -> ConsumerGroupView.of(
-                                queue, group, apis.of(queue), deliveries.of(queue, group), counted)))
                 .toList();
-        return CompletableFuture.allOf(groups.toArray(CompletableFuture[]::new))
-                .thenApply(done -> groups.stream().map(CompletableFuture::join).toList());
+        Map<Integer, MessageCounts> counted = counts.ofGroups(
+                groups.stream()
+                        .map(group -> new QueueCounts.Group(queue, group))
+                        .toList(),
+                COUNT_TIMEOUT);
+        return groups.stream()
+                .map(group -> ConsumerGroupView.of(
+                        queue, group, apis.of(queue), deliveries.of(queue, group), counted.get(group.id())))
+                .toList();
     }
 
     /** Adds up the counts of the consumer groups. Returns the cached depth if any of them has not been counted yet. */
@@ -220,7 +223,7 @@ class ConsoleQueueService {
         if (entry.sources().isEmpty()) {
             throw new InvalidRequestException(entry.name() + " is not the dead-letter queue of any queue");
         }
-        long toMove = messages.counts(queue, queue.primary()).join().visible();
+        long toMove = messages.counts(queue, queue.primary()).visible();
         return redrives.start(queue, null, null, toMove)
                 .map(RedriveView::of)
                 .orElseThrow(

@@ -3,6 +3,9 @@ package dev.polyqueue.admin.console.queue;
 import dev.polyqueue.admin.console.activity.LastHour;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.queue.QueueOrder.Position;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
@@ -15,11 +18,12 @@ import dev.polyqueue.platform.metrics.MessageEventCounts;
 import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,51 +31,58 @@ import org.springframework.stereotype.Component;
 
 /**
  * The message counts of all queues. Counting a million messages is slow, so requests wait only briefly and then use the
- * previous counts.
- */
+ * previous counts. The counts run in the read pool, so callers must not. */
 @Component
 @ConditionalOnConsole
 public final class QueueCounts {
 
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
-    private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration MAX_WAIT = Duration.ofMillis(100);
+
+    /** A consumer group to count. */
+    public record Group(Queue queue, ConsumerGroup consumerGroup) {}
+
+    private record CountKey(int consumerGroupId) {}
 
     private final DepthCache depths;
     private final MessageService messages;
     private final MessageEventCounts events;
     private final LastHour lastHour;
     private final Clocks clocks;
+    private final WorkerPool readPool;
     private CompletableFuture<Map<Long, Depth>> running = CompletableFuture.completedFuture(Map.of());
-    private long startedAt;
+    private Deadline runningDeadline = Deadline.after(Duration.ZERO);
     private @Nullable Snapshot counted;
     private volatile Map<Long, Depth> latest = Map.of();
 
     QueueCounts(
-            DepthCache depths, MessageService messages, MessageEventCounts events, LastHour lastHour, Clocks clocks) {
+            DepthCache depths,
+            MessageService messages,
+            MessageEventCounts events,
+            LastHour lastHour,
+            Clocks clocks,
+            WorkerPool readPool) {
         this.depths = depths;
         this.messages = messages;
         this.events = events;
         this.lastHour = lastHour;
         this.clocks = clocks;
+        this.readPool = readPool;
     }
 
     /** The latest counts by queue ID. New queues may be missing. */
     public Map<Long, Depth> latest() {
         CompletableFuture<Map<Long, Depth>> count;
-        long wait;
+        Deadline deadline;
         synchronized (this) {
             if (running.isDone()) {
-                running = CompletableFuture.supplyAsync(this::count);
-                startedAt = System.nanoTime();
+                running = readPool.submit(this::count);
+                runningDeadline = Deadline.after(MAX_WAIT);
             }
             count = running;
-            wait = startedAt + MAX_WAIT_NANOS - System.nanoTime();
+            deadline = runningDeadline;
         }
-        return wait <= 0
-                ? count.getNow(latest)
-                : count.copy()
-                        .completeOnTimeout(latest, wait, TimeUnit.NANOSECONDS)
-                        .join();
+        return Futures.poll(count, deadline).orElse(latest);
     }
 
     private Map<Long, Depth> count() {
@@ -104,11 +115,20 @@ public final class QueueCounts {
         return events(Event.SENT, queueId) + events(Event.DELETED, queueId) == 0 ? null : lastHour.of(queueId);
     }
 
-    /** Counts a consumer group's messages. After the timeout the result is null, and a later call gets the count. */
-    public CompletableFuture<@Nullable MessageCounts> ofGroup(
-            Queue queue, ConsumerGroup consumerGroup, Duration timeout) {
-        CompletableFuture<@Nullable MessageCounts> count =
-                messages.counts(queue, consumerGroup).thenApply(counted -> counted);
-        return count.completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    /**
+     * Counts the messages of consumer groups, by their IDs. Leaves out those that take longer than the timeout; a later call gets their counts.
+     */
+    public Map<Integer, MessageCounts> ofGroups(List<Group> groups, Duration timeout) {
+        Deadline deadline = Deadline.after(timeout);
+        Map<Integer, CompletableFuture<MessageCounts>> started = new HashMap<>();
+        for (Group group : groups) {
+            int id = group.consumerGroup.id();
+            started.put(
+                    id,
+                    readPool.submitShared(new CountKey(id), () -> messages.counts(group.queue, group.consumerGroup)));
+        }
+        Map<Integer, MessageCounts> found = new HashMap<>();
+        started.forEach((id, count) -> Futures.poll(count, deadline).ifPresent(counts -> found.put(id, counts)));
+        return found;
     }
 }

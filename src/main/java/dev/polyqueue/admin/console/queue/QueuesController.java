@@ -5,7 +5,7 @@ import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -59,7 +59,7 @@ class QueuesController {
 
     /** Shows a queue with its settings. */
     @GetMapping("/{queue}")
-    CompletableFuture<QueueDetails> showQueue(QueueReference reference) {
+    QueueDetails showQueue(QueueReference reference) {
         return queues.details(reference);
     }
 
@@ -119,8 +119,8 @@ class QueuesController {
      */
     @PostMapping("/{queue}/redrive")
     @ResponseStatus(HttpStatus.CREATED)
-    RedriveView startRedrive(QueueReference reference) {
-        return queues.startRedrive(reference);
+    Callable<RedriveView> startRedrive(QueueReference reference) {
+        return () -> queues.startRedrive(reference);
     }
 
     /** Stops the redrive if one is running. Messages that were moved stay moved. */

@@ -9,21 +9,19 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Produces the chunks of an export file, with one JSON message per line and no message twice. */
-final class MessageExport implements Supplier<CompletableFuture<Optional<byte[]>>> {
+final class MessageExport {
 
     /** Reads the messages after a position, or the first ones. */
     @FunctionalInterface
     interface Source {
-        CompletableFuture<SearchPage> next(@Nullable MessagePosition after);
+        SearchPage next(@Nullable MessagePosition after);
     }
 
     private static final Logger log = LoggerFactory.getLogger(MessageExport.class);
@@ -42,11 +40,8 @@ final class MessageExport implements Supplier<CompletableFuture<Optional<byte[]>
     }
 
     /** Returns the next chunk, which may have no lines. Returns an empty optional at the end of the file. */
-    @Override
-    public CompletableFuture<Optional<byte[]>> get() {
-        return finished
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : source.next(position).thenApplyAsync(this::lines).exceptionally(this::failure);
+    Optional<byte[]> nextChunk() {
+        return finished ? Optional.empty() : lines(source.next(position));
     }
 
     private Optional<byte[]> lines(SearchPage step) {
@@ -62,8 +57,11 @@ final class MessageExport implements Supplier<CompletableFuture<Optional<byte[]>
         return Optional.of(lines.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The status has already been sent, so only the last line can report the failure. */
-    private Optional<byte[]> failure(Throwable outage) {
+    /** The chunk in place of one that could not be read. The status has been sent, so only the last line can report the failure. */
+    Optional<byte[]> failure(Throwable outage) {
+        if (finished) {
+            return Optional.empty();
+        }
         log.debug("An export has failed", outage);
         finished = true;
         String line = JSON.writeValueAsString(

@@ -62,8 +62,11 @@ class MessageExportService {
         return after -> {
             int next = after == null ? 0 : positions.indexOf(after) + 1;
             MessagePosition end = next + 1 < positions.size() ? positions.get(next) : null;
-            return search.find(queue, consumerGroup, positions.get(next), true)
-                    .thenApply(found -> new SearchPage(found.stream().toList(), end, 1));
+            return new SearchPage(
+                    search.find(queue, consumerGroup, positions.get(next), true).stream()
+                            .toList(),
+                    end,
+                    1);
         };
     }
 

@@ -120,9 +120,8 @@ class MessageImportService {
         }
 
         private void sendBatch(List<Line> batch) {
-            List<SendResult> results = sender.send(
-                            queue.key(), batch.stream().map(Line::message).toList())
-                    .join();
+            List<SendResult> results =
+                    sender.send(queue.key(), batch.stream().map(Line::message).toList());
             for (int i = 0; i < results.size(); i++) {
                 String problem = results.get(i).problem();
                 if (problem == null) {

@@ -44,12 +44,11 @@ class MessageReplaceService {
         Queue queue = catalog.findToChange(reference);
         ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
         FoundMessage original = search.find(queue, chosen, position, false)
-                .join()
                 .filter(found -> found.position().equals(position))
                 .orElseThrow(() -> InvalidRequestException.conflict(
                         "Somebody has received, moved or deleted the message meanwhile, so nothing was sent"));
         QueueKey destination = toSource ? source(queue, chosen, original) : queue.key();
-        SendResult sent = sender.send(destination, List.of(message)).join().get(0);
+        SendResult sent = sender.send(destination, List.of(message)).get(0);
         return new Replacement(
                 sent, destination.name(), sent.stored() ? delete(queue, chosen, position) : Original.KEPT);
     }

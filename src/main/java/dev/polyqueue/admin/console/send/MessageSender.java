@@ -9,6 +9,7 @@ import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.QueueNotFoundException;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
@@ -24,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -48,8 +48,8 @@ class MessageSender {
      *
      * @throws InvalidRequestException with the API's error text if any message is invalid
      */
-    CompletableFuture<List<SendResult>> send(QueueKey key, List<OutgoingMessage> outgoing) {
-        return messages.onCurrentQueue(() -> {
+    List<SendResult> send(QueueKey key, List<OutgoingMessage> outgoing) {
+        return Futures.await(messages.onCurrentQueue(() -> {
             Queue queue = queues.find(key).orElseThrow(QueueNotFoundException::new);
             outgoing.forEach(message -> check(queue, message));
             List<SendRequest> requests = apis.of(queue).requests(queue, outgoing);
@@ -61,7 +61,7 @@ class MessageSender {
                 }
                 return results;
             });
-        });
+        }));
     }
 
     /** @throws InvalidRequestException if the API does not accept the message */

@@ -6,7 +6,6 @@ import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -35,8 +34,8 @@ class SendController {
      */
     @PostMapping("/messages")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<SendResult> sendMessage(QueueReference reference, @RequestBody OutgoingMessage message) {
+    SendResult sendMessage(QueueReference reference, @RequestBody OutgoingMessage message) {
         return sender.send(catalog.findToChange(reference).key(), List.of(message))
-                .thenApply(sent -> sent.get(0));
+                .get(0);
     }
 }

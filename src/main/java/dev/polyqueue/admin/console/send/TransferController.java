@@ -4,6 +4,7 @@ import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.queue.Queue;
@@ -45,18 +46,21 @@ class TransferController {
     private final MessageImportService imports;
     private final ApiNames apis;
     private final MemoryBudget budget;
+    private final WorkerPool readPool;
 
     TransferController(
             QueueCatalog catalog,
             MessageExportService exports,
             MessageImportService imports,
             ApiNames apis,
-            MemoryBudget budget) {
+            MemoryBudget budget,
+            WorkerPool readPool) {
         this.catalog = catalog;
         this.exports = exports;
         this.imports = imports;
         this.apis = apis;
         this.budget = budget;
+        this.readPool = readPool;
     }
 
     /**
@@ -86,7 +90,8 @@ class TransferController {
                         .filename(apis.queueName(queue) + ".ndjson", StandardCharsets.UTF_8)
                         .build()
                         .toString());
-        StreamedResponse.begin(request, export, memory::close);
+        StreamedResponse.begin(
+                request, () -> readPool.submit(export::nextChunk).exceptionally(export::failure), memory::close);
     }
 
     /**

@@ -73,8 +73,7 @@ final class TaskMessageSelector {
         MessageFilter all = filter.withOrder(SearchOrder.NEWEST_FIRST, false);
         MessagePosition position = null;
         do {
-            SearchPage step = search.next(queue, consumerGroup, all.criteria(), position, MAX_PER_STEP)
-                    .join();
+            SearchPage step = search.next(queue, consumerGroup, all.criteria(), position, MAX_PER_STEP);
             List<MessagePosition> messages = step.messages().stream()
                     .filter(found -> filter.exact().test(found.message()))
                     .filter(found -> isWanted(found, task.action(), clocks.now(queue.account()), startedAt))

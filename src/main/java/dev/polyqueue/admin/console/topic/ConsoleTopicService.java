@@ -8,6 +8,7 @@ import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.TopicActions;
 import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.topic.PushSender.Failure;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +59,12 @@ class ConsoleTopicService {
         this.history = history;
     }
 
-    CompletableFuture<TopicList> list(String search, @Nullable String account) {
+    TopicList list(String search, @Nullable String account) {
         List<Topic> found = topics.search(AccountFilter.of(account, apis).names(), search, MAX_LISTED);
-        return topics.messageCounts(found)
-                .thenApply(waiting -> new TopicList(found.stream()
-                        .map(topic -> view(topic, waiting.getOrDefault(topic.id(), 0L)))
-                        .toList()));
+        Map<Long, Long> waiting = topics.messageCounts(found);
+        return new TopicList(found.stream()
+                .map(topic -> view(topic, waiting.getOrDefault(topic.id(), 0L)))
+                .toList());
     }
 
     private TopicView view(Topic topic, long waiting) {
@@ -86,28 +86,26 @@ class ConsoleTopicService {
                         .toList());
     }
 
-    CompletableFuture<TopicDetails> details(TopicReference reference) {
+    TopicDetails details(TopicReference reference) {
         Topic topic = find(reference);
-        return topics.waiting(topic).thenApply(all -> {
-            Map<Long, WaitingPushes> waiting =
-                    all.stream().collect(Collectors.toMap(WaitingPushes::subscriptionId, Function.identity()));
-            TopicActions actions = topicApis.of(topic);
-            return new TopicDetails(
-                    actions.api().name(),
-                    topic.key().account(),
-                    topic.key().region(),
-                    topic.key().name(),
-                    actions.arn(topic),
-                    topic.isFifo(),
-                    Instant.ofEpochMilli(clocks.now(topic.key().account())),
-                    Instant.ofEpochMilli(topic.createdAt()),
-                    topic.definition().maximumMessageSize(),
-                    new TreeMap<>(topic.definition().tags()),
-                    deliveries.unmatched(topic),
-                    actions.subscriptions(topic).stream()
-                            .map(subscription -> view(topic, subscription, waiting.get(subscription.id())))
-                            .toList());
-        });
+        Map<Long, WaitingPushes> waiting = topics.waiting(topic).stream()
+                .collect(Collectors.toMap(WaitingPushes::subscriptionId, Function.identity()));
+        TopicActions actions = topicApis.of(topic);
+        return new TopicDetails(
+                actions.api().name(),
+                topic.key().account(),
+                topic.key().region(),
+                topic.key().name(),
+                actions.arn(topic),
+                topic.isFifo(),
+                Instant.ofEpochMilli(clocks.now(topic.key().account())),
+                Instant.ofEpochMilli(topic.createdAt()),
+                topic.definition().maximumMessageSize(),
+                new TreeMap<>(topic.definition().tags()),
+                deliveries.unmatched(topic),
+                actions.subscriptions(topic).stream()
+                        .map(subscription -> view(topic, subscription, waiting.get(subscription.id())))
+                        .toList());
     }
 
     private SubscriptionView view(Topic topic, Subscription subscription, @Nullable WaitingPushes waiting) {
@@ -151,9 +149,9 @@ class ConsoleTopicService {
         topics.delete(find(reference).key());
     }
 
-    CompletableFuture<PublishedMessage> publish(TopicReference reference, TopicMessage message, String origin) {
+    PublishedMessage publish(TopicReference reference, TopicMessage message, String origin) {
         Topic topic = find(reference);
-        return topicApis.of(topic).publish(topic, message, origin).thenApply(PublishedMessage::new);
+        return new PublishedMessage(Futures.await(topicApis.of(topic).publish(topic, message, origin)));
     }
 
     void subscribe(TopicReference reference, Map<String, @Nullable Object> attributes) {

@@ -5,7 +5,7 @@ import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -40,15 +40,15 @@ class TopicsController {
      * @param account an account, or {@code default} for the default accounts. By default, all
      */
     @GetMapping
-    CompletableFuture<TopicList> listTopics(
+    Callable<TopicList> listTopics(
             @RequestParam(defaultValue = "") String search, @RequestParam(required = false) @Nullable String account) {
-        return topics.list(search, account);
+        return () -> topics.list(search, account);
     }
 
     /** Shows a topic with its subscriptions, and why pushes to them fail. */
     @GetMapping("/{topic}")
-    CompletableFuture<TopicDetails> showTopic(TopicReference reference) {
-        return topics.details(reference);
+    Callable<TopicDetails> showTopic(TopicReference reference) {
+        return () -> topics.details(reference);
     }
 
     /**
@@ -73,7 +73,7 @@ class TopicsController {
     /** Publishes a message. The rules and errors are those of the topic's API. */
     @PostMapping("/{topic}/messages")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<PublishedMessage> publishToTopic(
+    PublishedMessage publishToTopic(
             TopicReference reference, @RequestBody TopicMessage message, HttpServletRequest request) {
         return topics.publish(
                 reference,

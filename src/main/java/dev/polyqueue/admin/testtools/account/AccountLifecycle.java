@@ -2,12 +2,14 @@ package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.api.ApiNames;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.testtools.AccountService;
@@ -18,8 +20,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.springframework.stereotype.Component;
 
@@ -44,9 +44,8 @@ final class AccountLifecycle {
     private final FunctionDelivery topicInvocations;
     private final RequestJournal journal;
     private final List<AccountState> states;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
 
-    /** @param accountExecutor runs the blocking database calls */
     AccountLifecycle(
             AccountService store,
             AccountQueues queues,
@@ -61,7 +60,7 @@ final class AccountLifecycle {
             FunctionDelivery topicInvocations,
             RequestJournal journal,
             List<AccountState> states,
-            Executor accountExecutor) {
+            DatabaseBulkhead database) {
         this.store = store;
         this.queues = queues;
         this.functions = functions;
@@ -75,29 +74,29 @@ final class AccountLifecycle {
         this.topicInvocations = topicInvocations;
         this.journal = journal;
         this.states = states;
-        this.executor = accountExecutor;
+        this.database = database;
     }
 
     /** Creates a temporary account with the queues from the server's queue files and from the given one. */
-    CompletableFuture<TestAccounts> create(String queueFile) {
+    TestAccounts create(String queueFile) {
         TestAccounts account =
                 new TestAccounts(Set.of(Long.toString(random.nextLong(FIRST_NUMBER, 10 * FIRST_NUMBER))));
         journal.reset(account.names()); // earlier requests to the default account are not this test's
-        return run(() -> {
-                    try {
-                        queues.declare(account, queueFile, true);
-                    } catch (InvalidRequestException invalid) {
-                        store.delete(account.name());
-                        queues.forget(account);
-                        throw invalid;
-                    }
-                })
-                .thenApply(created -> account);
+        database.run(() -> {
+            try {
+                queues.declare(account, queueFile, true);
+            } catch (InvalidRequestException invalid) {
+                store.delete(account.name());
+                queues.forget(account);
+                throw invalid;
+            }
+        });
+        return account;
     }
 
     /** Applies a queue file to existing accounts. */
-    CompletableFuture<Void> declare(TestAccounts accounts, String queueFile) {
-        return run(() -> queues.declare(accounts, queueFile, false));
+    void declare(TestAccounts accounts, String queueFile) {
+        database.run(() -> queues.declare(accounts, queueFile, false));
     }
 
     /**
@@ -105,48 +104,46 @@ final class AccountLifecycle {
      *
      * @return the number of messages still in flight when the wait ended
      */
-    CompletableFuture<Long> reset(Set<String> accounts, Duration wait) {
+    long reset(Set<String> accounts, Duration wait) {
         return receivers.whilePaused(accounts, () -> {
             faults.reset(accounts); // first, so that consumers can delete their messages
-            return run(() -> accounts.forEach(store::discardPushes))
-                    .thenRun(() -> topicInvocations.withdraw(accounts))
-                    .thenCompose(discarded -> consumers.restart(accounts))
-                    .thenCompose(released -> quiet.awaitNothingInFlight(accounts, wait))
-                    .thenCompose(inFlight -> resetAndRemove(accounts, () -> accounts.forEach(store::purge))
-                            .thenApply(done -> inFlight));
+            database.run(() -> accounts.forEach(store::discardPushes));
+            topicInvocations.withdraw(accounts);
+            Futures.await(consumers.restart(accounts));
+            long inFlight = quiet.awaitNothingInFlight(accounts, wait);
+            resetAndRemove(accounts, () -> accounts.forEach(store::purge));
+            return inFlight;
         });
     }
 
     /** Deletes everything in the accounts. Queues that the server's queue files declare in them are created again. */
-    CompletableFuture<Void> delete(TestAccounts accounts) {
+    void delete(TestAccounts accounts) {
         Set<String> names = accounts.names();
         Runnable remove = () -> {
             names.forEach(store::delete);
             queues.forget(accounts);
         };
-        return receivers.whilePaused(
-                names, () -> consumers.restart(names).thenCompose(released -> resetAndRemove(names, remove)));
+        receivers.whilePaused(names, () -> {
+            Futures.await(consumers.restart(names));
+            resetAndRemove(names, remove);
+            return true;
+        });
     }
 
     /**
      * Resets the clocks before removing anything, so that a message sent meanwhile is either removed or has the right
      * time.
      */
-    private CompletableFuture<Void> resetAndRemove(Set<String> accounts, Runnable remove) {
-        return CompletableFuture.allOf(
-                        accounts.stream().map(time::returnToRealTime).toArray(CompletableFuture[]::new))
-                .thenCompose(returned -> run(() -> {
-                    remove.run();
-                    functions.refresh();
-                    accounts.forEach(account -> apis.all().forEach(api -> api.forget(account)));
-                    topicInvocations.withdraw(accounts);
-                    invoker.reset(accounts);
-                    states.forEach(state -> state.reset(accounts));
-                    queues.createMissing(accounts);
-                }));
-    }
-
-    private CompletableFuture<Void> run(Runnable blocking) {
-        return CompletableFuture.runAsync(blocking, executor);
+    private void resetAndRemove(Set<String> accounts, Runnable remove) {
+        accounts.forEach(time::returnToRealTime);
+        database.run(() -> {
+            remove.run();
+            functions.refresh();
+            accounts.forEach(account -> apis.all().forEach(api -> api.forget(account)));
+            topicInvocations.withdraw(accounts);
+            invoker.reset(accounts);
+            states.forEach(state -> state.reset(accounts));
+            queues.createMissing(accounts);
+        });
     }
 }

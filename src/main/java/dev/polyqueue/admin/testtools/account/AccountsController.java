@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools.account;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
@@ -21,8 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -60,23 +60,22 @@ class AccountsController {
     private final QueueService queues;
     private final ApiNames apis;
     private final UnusedAccounts unused;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
 
     /** Generating a key is slow, so all accounts share one. */
     private final SingletonSupplier<OciSigningKey> ociKey = SingletonSupplier.of(OciSigningKey::generate);
 
-    /** @param accountExecutor runs the blocking database calls */
     AccountsController(
             AccountLifecycle lifecycle,
             QueueService queues,
             ApiNames apis,
             UnusedAccounts unused,
-            Executor accountExecutor) {
+            DatabaseBulkhead database) {
         this.lifecycle = lifecycle;
         this.queues = queues;
         this.apis = apis;
         this.unused = unused;
-        this.executor = accountExecutor;
+        this.database = database;
     }
 
     /** @param queues the text of a queue file, in YAML or JSON */
@@ -140,10 +139,10 @@ class AccountsController {
      */
     @PostMapping("/accounts")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<AccountView> createAccount(
+    Callable<AccountView> createAccount(
             @RequestBody(required = false) @Nullable QueueDeclaration body, HttpServletRequest request) {
         ApiRequest wire = wire(request);
-        return lifecycle.create(queueFile(body)).thenApplyAsync(account -> view(account, wire), executor);
+        return () -> view(lifecycle.create(queueFile(body)), wire);
     }
 
     /**
@@ -154,13 +153,16 @@ class AccountsController {
      * @param account {@code default} for the default accounts of all APIs, or 12 digits
      */
     @PutMapping("/accounts/{account}")
-    CompletableFuture<AccountView> declareQueues(
+    Callable<AccountView> declareQueues(
             @PathVariable String account,
             @RequestBody(required = false) @Nullable QueueDeclaration body,
             HttpServletRequest request) {
         TestAccounts accounts = named(account);
         ApiRequest wire = wire(request);
-        return lifecycle.declare(accounts, queueFile(body)).thenApplyAsync(done -> view(accounts, wire), executor);
+        return () -> {
+            lifecycle.declare(accounts, queueFile(body));
+            return view(accounts, wire);
+        };
     }
 
     /**
@@ -169,8 +171,10 @@ class AccountsController {
      * @param account {@code default} for the default accounts of all APIs, or 12 digits
      */
     @GetMapping("/accounts/{account}")
-    AccountView getAccount(@PathVariable String account, HttpServletRequest request) {
-        return view(named(account), wire(request));
+    Callable<AccountView> getAccount(@PathVariable String account, HttpServletRequest request) {
+        TestAccounts accounts = named(account);
+        ApiRequest wire = wire(request);
+        return () -> view(accounts, wire);
     }
 
     /**
@@ -204,8 +208,11 @@ class AccountsController {
      */
     @DeleteMapping("/accounts/{account}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    CompletableFuture<Void> deleteAccount(@PathVariable String account) {
-        return lifecycle.delete(named(account));
+    Callable<Void> deleteAccount(@PathVariable String account) {
+        return () -> {
+            lifecycle.delete(named(account));
+            return null;
+        };
     }
 
     /**
@@ -217,8 +224,8 @@ class AccountsController {
      * @param wait the longest time to wait for in-flight messages, such as {@code 5s} or {@code 200ms}
      */
     @PostMapping("/reset")
-    CompletableFuture<Reset> resetAccount(TestAccounts accounts, @RequestParam(defaultValue = "3s") String wait) {
-        return lifecycle.reset(accounts.names(), Durations.wait(wait)).thenApply(Reset::new);
+    Callable<Reset> resetAccount(TestAccounts accounts, @RequestParam(defaultValue = "3s") String wait) {
+        return () -> new Reset(lifecycle.reset(accounts.names(), Durations.wait(wait)));
     }
 
     private TestAccounts named(String account) {
@@ -234,6 +241,10 @@ class AccountsController {
     }
 
     private AccountView view(TestAccounts accounts, ApiRequest request) {
+        return database.call(() -> read(accounts, request));
+    }
+
+    private AccountView read(TestAccounts accounts, ApiRequest request) {
         String key = accessKey(accounts);
         List<Queue> existing = accounts.names().stream()
                 .flatMap(account -> queues.ofAccount(account).stream())

@@ -5,6 +5,7 @@ import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.Due;
 import dev.polyqueue.engine.time.Clocks;
@@ -16,8 +17,11 @@ import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -33,6 +37,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE + "/clock")
 class ClockController {
 
+    private static final Logger log = LoggerFactory.getLogger(ClockController.class);
     private static final Duration MAX_ADVANCE = Duration.ofDays(3_650);
 
     private final Clocks clocks;
@@ -66,7 +71,15 @@ class ClockController {
      * @param visible the number of delayed or in-flight messages that became visible
      * @param expired the number of messages that were removed because their retention period ended
      */
-    record Advanced(Instant now, long visible, long expired) {}
+    record Advanced(Instant now, long visible, long expired) {
+
+        static Advanced of(Instant now, List<Due> due) {
+            return new Advanced(
+                    now,
+                    due.stream().mapToLong(Due::visible).sum(),
+                    due.stream().mapToLong(Due::expired).sum());
+        }
+    }
 
     /**
      * Shows the time of an account. Each account has its own clock, which its queues, messages and topics follow. The
@@ -89,16 +102,14 @@ class ClockController {
      * were attempted at their due times. It waits for the running invocations of functions before it moves the clock, and for those that it causes afterwards, each time for 20 seconds at most.
      */
     @PostMapping("/advance")
-    CompletableFuture<Advanced> advanceClock(TestAccounts accounts, @RequestBody @Valid Advance request) {
+    Callable<Advanced> advanceClock(TestAccounts accounts, @RequestBody @Valid Advance request) {
         Duration by = distance(request.by);
-        List<CompletableFuture<Due>> advances = accounts.names().stream()
-                .map(account -> time.advance(account, by))
-                .toList();
-        return CompletableFuture.allOf(advances.toArray(CompletableFuture[]::new))
-                .thenApply(done -> new Advanced(
-                        Instant.ofEpochMilli(clocks.now(first(accounts))),
-                        advances.stream().mapToLong(due -> due.join().visible()).sum(),
-                        advances.stream().mapToLong(due -> due.join().expired()).sum()));
+        return () -> {
+            List<Due> due = accounts.names().stream()
+                    .map(account -> time.advance(account, by))
+                    .toList();
+            return Advanced.of(Instant.ofEpochMilli(clocks.now(first(accounts))), due);
+        };
     }
 
     /**
@@ -107,15 +118,14 @@ class ClockController {
      * @param by how far, as in {@code advanceClock}
      */
     @GetMapping("/preview")
-    Advanced previewAdvance(TestAccounts accounts, @RequestParam String by) {
+    Callable<Advanced> previewAdvance(TestAccounts accounts, @RequestParam String by) {
         Duration distance = distance(by);
-        List<Due> due = accounts.names().stream()
-                .map(account -> time.preview(account, distance))
-                .toList();
-        return new Advanced(
-                Instant.ofEpochMilli(clocks.now(first(accounts))).plus(distance),
-                due.stream().mapToLong(Due::visible).sum(),
-                due.stream().mapToLong(Due::expired).sum());
+        return () -> {
+            List<Due> due = accounts.names().stream()
+                    .map(account -> time.preview(account, distance))
+                    .toList();
+            return Advanced.of(Instant.ofEpochMilli(clocks.now(first(accounts))).plus(distance), due);
+        };
     }
 
     private static Duration distance(String text) {
@@ -129,14 +139,14 @@ class ClockController {
 
     /** Freezes the clock. It then moves only when it is advanced. Long polls still time out in real time. */
     @PostMapping("/freeze")
-    CompletableFuture<ShownClock> freezeClock(TestAccounts accounts) {
-        return change(accounts, time::freeze);
+    Callable<ShownClock> freezeClock(TestAccounts accounts) {
+        return () -> change(accounts, time::freeze);
     }
 
     /** Lets a frozen clock continue from the time that it shows. */
     @PostMapping("/resume")
-    CompletableFuture<ShownClock> resumeClock(TestAccounts accounts) {
-        return change(accounts, time::resume);
+    Callable<ShownClock> resumeClock(TestAccounts accounts) {
+        return () -> change(accounts, time::resume);
     }
 
     /**
@@ -145,17 +155,29 @@ class ClockController {
      * receipt handles become invalid, because they contain the time when the message becomes visible again.
      */
     @DeleteMapping
-    CompletableFuture<ShownClock> resetClock(TestAccounts accounts) {
-        return change(accounts, this::returnToRealTime);
+    Callable<ShownClock> resetClock(TestAccounts accounts) {
+        return () -> change(accounts, this::returnToRealTime);
     }
 
-    CompletableFuture<?> returnToRealTime(String account) {
-        return time.returnToRealTime(account).thenRun(() -> apis.all().forEach(api -> api.forget(account)));
+    private void returnToRealTime(String account) {
+        time.returnToRealTime(account);
+        apis.all().forEach(api -> api.forget(account));
     }
 
-    private CompletableFuture<ShownClock> change(TestAccounts accounts, Function<String, CompletableFuture<?>> change) {
-        return CompletableFuture.allOf(accounts.names().stream().map(change).toArray(CompletableFuture[]::new))
-                .thenApply(changed -> getClock(accounts));
+    /** Returns the clocks of unused accounts to real time. One that fails does not keep the others from it. */
+    void returnUnused(Set<String> accounts) {
+        for (String account : accounts) {
+            try {
+                returnToRealTime(account);
+            } catch (EngineException outage) {
+                log.debug("Cannot return the clock of account {} to real time", account, outage);
+            }
+        }
+    }
+
+    private ShownClock change(TestAccounts accounts, Consumer<String> change) {
+        accounts.names().forEach(change);
+        return getClock(accounts);
     }
 
     private static String first(TestAccounts accounts) {

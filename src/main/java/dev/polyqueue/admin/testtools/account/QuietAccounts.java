@@ -1,7 +1,9 @@
 package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -10,23 +12,20 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Dispatcher;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Waits, without holding a thread, until the consumers of some accounts have nothing left to do. */
+/** Waits until the consumers of some accounts have nothing left to do. */
 @Component
 @ConditionalOnTestTools
 public final class QuietAccounts {
 
     private static final Duration QUIET = Duration.ofMillis(200);
 
-    private static final long PAUSE_MILLIS = 40;
+    /** The time between two looks at an account. */
+    public static final Duration POLL = Duration.ofMillis(40);
 
     private final QueueService queues;
     private final MessageService messages;
@@ -34,10 +33,8 @@ public final class QuietAccounts {
     private final Dispatcher pushes;
     private final Faults faults;
     private final UnfinishedWork unfinished;
-    private final Executor executor;
-    private final Executor delayedExecutor;
+    private final DatabaseBulkhead database;
 
-    /** @param accountExecutor runs the blocking database calls */
     QuietAccounts(
             QueueService queues,
             MessageService messages,
@@ -45,24 +42,27 @@ public final class QuietAccounts {
             Dispatcher pushes,
             Faults faults,
             UnfinishedWork unfinished,
-            Executor accountExecutor) {
+            DatabaseBulkhead database) {
         this.queues = queues;
         this.messages = messages;
         this.receivers = receivers;
         this.pushes = pushes;
         this.faults = faults;
         this.unfinished = unfinished;
-        this.executor = accountExecutor;
-        this.delayedExecutor = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, accountExecutor);
+        this.database = database;
     }
 
     /**
-     * Waits until no message, push or fault-delayed request is in flight. Completes with 0, or with the number still in
-     * flight when the time is up.
+     * Waits until no message, push or fault-delayed request is in flight. Returns 0, or the number still in flight when the time is up.
      */
-    CompletableFuture<Long> awaitNothingInFlight(Set<String> accounts, Duration atMost) {
-        long deadline = System.nanoTime() + atMost.toNanos();
-        return repeat(() -> countInFlight(accounts), inFlight -> inFlight == 0 || isOver(deadline));
+    long awaitNothingInFlight(Set<String> accounts, Duration atMost) {
+        Deadline deadline = Deadline.after(atMost);
+        long inFlight = countInFlight(accounts);
+        while (inFlight > 0 && !deadline.hasPassed()) {
+            Deadline.after(POLL).await();
+            inFlight = countInFlight(accounts);
+        }
+        return inFlight;
     }
 
     /** How a wait for quiet accounts has ended. */
@@ -75,40 +75,31 @@ public final class QuietAccounts {
     }
 
     /**
-     * Waits until the accounts have been quiet for 200 ms: they have no {@link UnfinishedWork}, and no push or
-     * fault-delayed request is in progress. Cancelling the future ends the wait.
+     * Starts to watch accounts. They are quiet once they have had no {@link UnfinishedWork}, and no push or fault-delayed request in progress, for 200 ms.
      *
-     * @param maxIdle gives up when no message has been received or finished for this long
-     * @param atMost gives up after this time even if messages are still being received or finished
+     * @param maxIdle they have stalled when no message has been received or finished for this long
+     * @param wait see {@link DatabaseBulkhead#query}
+     * @return looks at the accounts, at most every {@link #POLL}; in between, it reports {@code BUSY}
      */
-    public CompletableFuture<Outcome> awaitQuiet(Set<String> accounts, Duration maxIdle, Duration atMost) {
+    public Supplier<Outcome> watch(Set<String> accounts, Duration maxIdle, Deadline wait) {
         QuietPeriod period = new QuietPeriod(accounts);
-        long deadline = System.nanoTime() + atMost.toNanos();
-        return repeat(
-                () -> period.isLongEnough()
-                        .thenApply(isQuiet -> isQuiet
-                                ? Outcome.QUIET
-                                : isOver(period.busyAt + maxIdle.toNanos()) ? Outcome.STALLED : Outcome.BUSY),
-                outcome -> outcome != Outcome.BUSY || isOver(deadline));
+        return () -> period.look(maxIdle, wait);
     }
 
     /** Counts the {@link UnfinishedWork}, without overlooking a message that moves meanwhile. */
-    public CompletableFuture<Long> countWorkLeft(Set<String> accounts) {
-        return confirmingZero(
-                () -> CompletableFuture.completedFuture(accounts).thenComposeAsync(unfinished::count, executor),
-                () -> deliveries(accounts));
+    public long countWorkLeft(Set<String> accounts) {
+        Deadline now = Deadline.after(Duration.ZERO);
+        return confirmingZero(() -> unfinished.count(accounts, now), () -> deliveries(accounts));
     }
 
     /**
      * A count takes one query for each queue and topic, so it misses a message that moves to one that it has passed.
      * The next count finds that message, unless it has been delivered by then.
      */
-    static CompletableFuture<Long> confirmingZero(Supplier<CompletableFuture<Long>> count, LongSupplier deliveries) {
+    static long confirmingZero(LongSupplier count, LongSupplier deliveries) {
         long before = deliveries.getAsLong();
-        return count.get()
-                .thenCompose(first -> first > 0
-                        ? CompletableFuture.completedFuture(first)
-                        : count.get().thenApply(second -> Math.max(second, deliveries.getAsLong() - before)));
+        long first = count.getAsLong();
+        return first > 0 ? first : Math.max(count.getAsLong(), deliveries.getAsLong() - before);
     }
 
     private long deliveries(Set<String> accounts) {
@@ -125,6 +116,7 @@ public final class QuietAccounts {
 
         private long deliveries;
         private long lastWork;
+        private Deadline nextLook = Deadline.after(Duration.ZERO);
 
         /** When the wait began, or when a check last found that a message had been received or finished. */
         private long busyAt = System.nanoTime();
@@ -134,23 +126,34 @@ public final class QuietAccounts {
             this.deliveries = deliveries(accounts);
         }
 
-        CompletableFuture<Boolean> isLongEnough() {
+        Outcome look(Duration maxIdle, Deadline wait) {
+            if (!nextLook.hasPassed() && !wait.hasPassed()) {
+                return Outcome.BUSY;
+            }
+            boolean isQuiet = isLongEnough(wait);
+            nextLook = Deadline.after(POLL);
+            if (isQuiet) {
+                return Outcome.QUIET;
+            }
+            return System.nanoTime() - busyAt >= maxIdle.toNanos() ? Outcome.STALLED : Outcome.BUSY;
+        }
+
+        private boolean isLongEnough(Deadline wait) {
             long startedAt = System.nanoTime();
             long inProgress = countInProgress(accounts);
-            return unfinished.count(accounts).thenApply(work -> {
-                long before = deliveries; // a message can be received and deleted between two checks
-                deliveries = deliveries(accounts);
-                if (deliveries != before || work < lastWork) {
-                    busyAt = System.nanoTime();
-                }
-                lastWork = work;
-                if (work + inProgress > 0) {
-                    since = null;
-                } else if (since == null || deliveries != before) {
-                    since = System.nanoTime();
-                }
-                return since != null && startedAt - since >= QUIET.toNanos();
-            });
+            long work = unfinished.count(accounts, wait);
+            long before = deliveries; // a message can be received and deleted between two checks
+            deliveries = deliveries(accounts);
+            if (deliveries != before || work < lastWork) {
+                busyAt = System.nanoTime();
+            }
+            lastWork = work;
+            if (work + inProgress > 0) {
+                since = null;
+            } else if (since == null || deliveries != before) {
+                since = System.nanoTime();
+            }
+            return since != null && startedAt - since >= QUIET.toNanos();
         }
     }
 
@@ -159,40 +162,16 @@ public final class QuietAccounts {
         return accounts.stream().mapToLong(pushes::inProgress).sum() + faults.countDelayedRequests(accounts);
     }
 
-    private CompletableFuture<Long> countInFlight(Set<String> accounts) {
-        CompletableFuture<Long> total = CompletableFuture.completedFuture(countInProgress(accounts));
+    private long countInFlight(Set<String> accounts) {
+        long total = countInProgress(accounts);
         for (String account : accounts) {
-            for (Queue queue : queues.ofAccount(account)) {
+            for (Queue queue : database.call(() -> queues.ofAccount(account))) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
                     // One query at a time, so that an account with many queues does not crowd out the others.
-                    total = total.thenCompose(
-                            sum -> messages.countInFlight(queue, consumerGroup).thenApply(more -> sum + more));
+                    total += database.call(() -> messages.countInFlight(queue, consumerGroup));
                 }
             }
         }
         return total;
-    }
-
-    private <T> CompletableFuture<T> repeat(Supplier<CompletableFuture<T>> step, Predicate<T> isLast) {
-        CompletableFuture<T> last = new CompletableFuture<>();
-        repeat(step, isLast, executor, last);
-        return last;
-    }
-
-    private <T> void repeat(
-            Supplier<CompletableFuture<T>> step, Predicate<T> isLast, Executor when, CompletableFuture<T> last) {
-        CompletableFuture.supplyAsync(step, when).thenCompose(result -> result).whenComplete((result, failure) -> {
-            if (failure != null) {
-                last.completeExceptionally(failure);
-            } else if (isLast.test(result)) {
-                last.complete(result);
-            } else if (!last.isCancelled()) {
-                repeat(step, isLast, delayedExecutor, last);
-            }
-        });
-    }
-
-    private static boolean isOver(long deadline) {
-        return System.nanoTime() - deadline >= 0;
     }
 }

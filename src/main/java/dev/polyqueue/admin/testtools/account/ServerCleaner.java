@@ -1,6 +1,9 @@
 package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.engine.time.Clocks;
@@ -10,7 +13,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -28,18 +30,21 @@ final class ServerCleaner {
     private final Clocks clocks;
     private final Dispatcher pushes;
     private final List<ServerState> states;
+    private final WorkerPool testToolsPool;
 
     ServerCleaner(
             AccountService store,
             AccountLifecycle lifecycle,
             Clocks clocks,
             Dispatcher pushes,
-            List<ServerState> states) {
+            List<ServerState> states,
+            WorkerPool testToolsPool) {
         this.store = store;
         this.lifecycle = lifecycle;
         this.clocks = clocks;
         this.pushes = pushes;
         this.states = states;
+        this.testToolsPool = testToolsPool;
     }
 
     /**
@@ -67,10 +72,10 @@ final class ServerCleaner {
             if (accounts.isEmpty()) {
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             } else {
-                lifecycle
-                        .delete(new TestAccounts(accounts))
-                        .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                        .join();
+                Futures.await(
+                        testToolsPool.run(() -> lifecycle.delete(new TestAccounts(accounts))),
+                        Deadline.after(TIMEOUT),
+                        () -> new IllegalStateException("Cannot delete the accounts " + accounts + " in time"));
                 deleted.addAll(accounts);
             }
         }

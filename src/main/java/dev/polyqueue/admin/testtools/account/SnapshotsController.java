@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.History;
@@ -19,9 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -46,33 +46,31 @@ class SnapshotsController implements AccountState {
     private final Receivers receivers;
     private final ServerConsumers consumers;
     private final History history;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
     /** For each snapshot that this server has taken, the number of the last event before it. */
     private final Map<Key, Long> lastEvents = new ConcurrentHashMap<>();
 
-    /** @param accountExecutor runs the blocking database calls */
     SnapshotsController(
             AccountService accounts,
             FunctionRegistry functions,
             Receivers receivers,
             ServerConsumers consumers,
             History history,
-            Executor accountExecutor) {
+            DatabaseBulkhead database) {
         this.accounts = accounts;
         this.functions = functions;
         this.receivers = receivers;
         this.consumers = consumers;
         this.history = history;
-        this.executor = accountExecutor;
+        this.database = database;
     }
 
     record Snapshots(Collection<Snapshot> snapshots) {}
 
     /** Lists the snapshots of an account. */
     @GetMapping
-    CompletableFuture<Snapshots> listSnapshots(TestAccounts owners) {
-        return CompletableFuture.supplyAsync(
-                () -> new Snapshots(byName(owners.names()).values()), executor);
+    Callable<Snapshots> listSnapshots(TestAccounts owners) {
+        return () -> new Snapshots(database.call(() -> byName(owners.names())).values());
     }
 
     /** Returns the accounts' snapshots by name. Snapshots with the same name are added up. */
@@ -96,24 +94,24 @@ class SnapshotsController implements AccountState {
      */
     @PostMapping("/{name}")
     @ResponseStatus(HttpStatus.CREATED)
-    CompletableFuture<Snapshot> keepSnapshot(
+    Callable<Snapshot> keepSnapshot(
             TestAccounts owners,
             @PathVariable
                     @Pattern(
                             regexp = "[A-Za-z0-9._-]{1,80}",
                             message = "must have 1 to 80 letters, digits, dots, hyphens and underscores")
                     String name) {
-        return CompletableFuture.supplyAsync(
-                () -> owners.names().stream()
-                        .map(account -> {
-                            long lastEvent = history.lastNumber();
-                            Snapshot kept = accounts.takeSnapshot(account, name);
-                            lastEvents.put(new Key(account, name), lastEvent);
-                            return kept;
-                        })
-                        .reduce(SnapshotsController::sum)
-                        .orElseThrow(),
-                executor);
+        return () -> owners.names().stream()
+                .map(account -> database.call(() -> keep(account, name)))
+                .reduce(SnapshotsController::sum)
+                .orElseThrow();
+    }
+
+    private Snapshot keep(String account, String name) {
+        long lastEvent = history.lastNumber();
+        Snapshot kept = accounts.takeSnapshot(account, name);
+        lastEvents.put(new Key(account, name), lastEvent);
+        return kept;
     }
 
     /**
@@ -124,10 +122,9 @@ class SnapshotsController implements AccountState {
      * @param name 1 to 80 letters, digits, dots, hyphens and underscores
      */
     @PostMapping("/{name}/restore")
-    CompletableFuture<Snapshot> restoreSnapshot(TestAccounts owners, @PathVariable String name) {
+    Callable<Snapshot> restoreSnapshot(TestAccounts owners, @PathVariable String name) {
         // Receives are paused, or their events might be discarded with those since the snapshot.
-        return receivers.whilePaused(
-                owners.names(), () -> CompletableFuture.supplyAsync(() -> restore(owners, name), executor));
+        return () -> receivers.whilePaused(owners.names(), () -> database.call(() -> restore(owners, name)));
     }
 
     private Snapshot restore(TestAccounts owners, String name) {
@@ -157,9 +154,11 @@ class SnapshotsController implements AccountState {
      */
     @DeleteMapping("/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    CompletableFuture<Void> deleteSnapshot(TestAccounts owners, @PathVariable String name) {
-        return CompletableFuture.runAsync(
-                () -> owners.names().forEach(account -> accounts.removeSnapshot(account, name)), executor);
+    Callable<Void> deleteSnapshot(TestAccounts owners, @PathVariable String name) {
+        return () -> {
+            database.run(() -> owners.names().forEach(account -> accounts.removeSnapshot(account, name)));
+            return null;
+        };
     }
 
     /**

@@ -44,7 +44,7 @@ class TemporaryAccounts {
             store.markUsed(used);
         }
         for (String account : store.unusedFor(MAX_UNUSED)) {
-            lifecycle.delete(new TestAccounts(Set.of(account))).join();
+            lifecycle.delete(new TestAccounts(Set.of(account)));
         }
     }
 }

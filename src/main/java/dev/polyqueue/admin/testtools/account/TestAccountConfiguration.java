@@ -1,8 +1,10 @@
 package dev.polyqueue.admin.testtools.account;
 
+import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receivers;
 import dev.polyqueue.engine.queue.QueueService;
@@ -70,11 +72,14 @@ class TestAccountConfiguration {
             AccountService accounts,
             ClockController clocks,
             SnapshotsController snapshots,
+            WorkerPool testToolsPool,
             ExecutorService accountExecutor) {
+        // Returning a clock waits for the account executor, so it must not run there.
+        AccountState accountClocks = unused -> testToolsPool.run(() -> clocks.returnUnused(unused));
         return new UnusedAccounts(
                 System::nanoTime,
                 accounts::markUsed,
-                List.of(unused -> unused.forEach(clocks::returnToRealTime), snapshots),
+                List.of(accountClocks, snapshots),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
     }
 

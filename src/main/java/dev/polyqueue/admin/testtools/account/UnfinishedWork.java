@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.fault.Duplicates;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
@@ -11,6 +12,8 @@ import dev.polyqueue.admin.testtools.history.PollHistory;
 import dev.polyqueue.api.aws.lambda.poll.Pollers;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -22,7 +25,6 @@ import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.engine.topic.WaitingPushes;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -45,6 +47,7 @@ public final class UnfinishedWork {
     private final Pollers triggers;
     private final Duplicates duplicates;
     private final History history;
+    private final DatabaseBulkhead database;
 
     UnfinishedWork(
             QueueService queues,
@@ -53,7 +56,8 @@ public final class UnfinishedWork {
             PollHistory polls,
             Pollers triggers,
             Duplicates duplicates,
-            History history) {
+            History history,
+            DatabaseBulkhead database) {
         this.queues = queues;
         this.topics = topics;
         this.messages = messages;
@@ -61,6 +65,7 @@ public final class UnfinishedWork {
         this.triggers = triggers;
         this.duplicates = duplicates;
         this.history = history;
+        this.database = database;
     }
 
     /** Whether the consumer group has a consumer, or a client has polled it before a reset. */
@@ -76,14 +81,16 @@ public final class UnfinishedWork {
                                 active.mapping().queue().equals(group.queue().key()));
     }
 
-    /** Counts the unfinished messages in the database, and the duplicates that faults have made. May block. */
-    public CompletableFuture<Long> count(Set<String> accounts) {
-        CompletableFuture<Long> total = CompletableFuture.completedFuture(0L);
-        for (EventSource source : sources(accounts)) {
-            // One query at a time, so that an account with many queues does not crowd out the others.
-            total = total.thenCompose(sum -> count(source).thenApply(more -> sum + more));
-        }
-        return total;
+    /**
+     * Counts the unfinished messages in the database, and the duplicates that faults have made.
+     *
+     * @param wait see {@link DatabaseBulkhead#query}
+     */
+    long count(Set<String> accounts, Deadline wait) {
+        // One query at a time, so that an account with many queues does not crowd out the others.
+        return database.query(wait, () -> sources(accounts)).stream()
+                .mapToLong(source -> database.query(wait, () -> count(source)))
+                .sum();
     }
 
     /** Lists the unfinished messages that this server's history knows. May block. */
@@ -131,37 +138,31 @@ public final class UnfinishedWork {
                         .toList());
     }
 
-    private CompletableFuture<Long> count(EventSource source) {
+    private long count(EventSource source) {
         return source instanceof InQueue group ? countMessages(group) : countPushes((InTopic) source);
     }
 
-    private CompletableFuture<Long> countMessages(InQueue source) {
+    private long countMessages(InQueue source) {
         Queue queue = source.queue();
         ConsumerGroup group = source.consumerGroups().get(0);
         if (!hasConsumer(source)) {
             return messages.countInFlight(queue, group); // its consumer may use another server
         }
-        return messages.counts(queue, group)
-                .thenCompose(counts -> counts.visible() == 0
-                        ? CompletableFuture.completedFuture(counts)
-                        : countWithoutDueDeadLetters(queue, group))
-                .thenApply(counts -> counts.visible()
-                        + counts.delayed()
-                        + counts.inFlight()
-                        + duplicates.countDeletedByDuplicate(group.id()));
+        MessageCounts counts = messages.counts(queue, group);
+        if (counts.visible() > 0) {
+            // OCI and MNS clients would find due dead letters in the dead-letter queue, but the engine moves them
+            // lazily.
+            Futures.await(messages.deadLetterExhausted(queue, group));
+            counts = messages.counts(queue, group);
+        }
+        return counts.visible() + counts.delayed() + counts.inFlight() + duplicates.countDeletedByDuplicate(group.id());
     }
 
-    /** OCI and MNS clients would already find those in the dead-letter queue, but the engine moves them lazily. */
-    private CompletableFuture<MessageCounts> countWithoutDueDeadLetters(Queue queue, ConsumerGroup group) {
-        return messages.deadLetterExhausted(queue, group).thenCompose(moved -> messages.counts(queue, group));
-    }
-
-    private CompletableFuture<Long> countPushes(InTopic source) {
-        return topics.waiting(source.topic())
-                .thenApply(all -> all.stream()
-                        .filter(pushes ->
-                                source.subscriptions().stream().anyMatch(each -> each.id() == pushes.subscriptionId()))
-                        .mapToLong(WaitingPushes::messages)
-                        .sum());
+    private long countPushes(InTopic source) {
+        return topics.waiting(source.topic()).stream()
+                .filter(pushes ->
+                        source.subscriptions().stream().anyMatch(each -> each.id() == pushes.subscriptionId()))
+                .mapToLong(WaitingPushes::messages)
+                .sum();
     }
 }

@@ -1,9 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.admin.testtools.Durations;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.account.QuietAccounts;
 import dev.polyqueue.admin.testtools.account.QuietAccounts.Outcome;
 import dev.polyqueue.admin.testtools.account.UnfinishedWork;
@@ -11,12 +9,13 @@ import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
+import dev.polyqueue.engine.concurrent.Deadline;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -24,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Waits until the events or requests of a check are ready to be counted. All waits are in real time, and each has its own {@linkplain Deadlines deadline}. */
+/** Waits until the events or requests of a check are ready to be counted. All waits are in real time, and each has its own deadline. */
 @Component
 @ConditionalOnTestTools
 final class CountedWait {
@@ -36,7 +35,7 @@ final class CountedWait {
     private final MappedQueues mapped;
     private final UnfinishedWork work;
     private final MessageTexts texts;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
 
     CountedWait(
             Waits waits,
@@ -46,7 +45,7 @@ final class CountedWait {
             MappedQueues mapped,
             UnfinishedWork work,
             MessageTexts texts,
-            Executor testToolsExecutor) {
+            DatabaseBulkhead database) {
         this.waits = waits;
         this.quiet = quiet;
         this.history = history;
@@ -54,41 +53,35 @@ final class CountedWait {
         this.mapped = mapped;
         this.work = work;
         this.texts = texts;
-        this.executor = testToolsExecutor;
+        this.database = database;
     }
 
     /**
-     * Completes when the expected count is reached or the wait ends. An exact check that has reached its count then
+     * Returns when the expected count is reached or the wait ends. An exact check that has reached its count then
      * also waits until the accounts are quiet, so that it does not pass merely because the application is slow.
      *
      * @return what keeps an exact check from passing although its count is right, if anything does
      */
-    CompletableFuture<Optional<Objection>> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
-        return until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count())
-                .thenCompose(enough -> expected.isExact()
-                        ? new Settling(accounts, expected, count).run()
-                        : completedFuture(Optional.empty()));
-    }
-
-    private CompletableFuture<Boolean> until(Set<String> accounts, Duration wait, BooleanSupplier condition) {
-        return Deadlines.after(wait, waits.until(accounts, wait, condition));
+    Optional<Objection> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
+        waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count());
+        return expected.isExact() ? new Settling(accounts, expected, count).run() : Optional.empty();
     }
 
     /**
-     * Completes when the accounts are quiet, or when the check's outcome can no longer change.
+     * Returns when the accounts are quiet, or when the check's outcome can no longer change.
      *
      * @param settle how long to wait after the last message was received or finished
      * @param atMost the overall limit while messages keep being received
      */
-    CompletableFuture<Outcome> settle(
-            Set<String> accounts, Duration settle, Duration atMost, BooleanSupplier isDecided) {
-        CompletableFuture<Outcome> quieted = quiet.awaitQuiet(accounts, settle, atMost);
-        CompletableFuture<Boolean> decided = waits.until(
-                accounts, atMost.plus(Durations.MAX_WAIT), () -> quieted.isDone() || isDecided.getAsBoolean());
-        return Deadlines.after(atMost, CompletableFuture.anyOf(quieted, decided))
-                .whenComplete((first, failure) -> quieted.cancel(false))
-                // Later steps may block, so leave the database threads.
-                .thenApplyAsync(first -> quieted.isCancelled() ? Outcome.QUIET : quieted.join(), executor);
+    Outcome settle(Set<String> accounts, Duration settle, Duration atMost, BooleanSupplier isDecided) {
+        Deadline deadline = Deadline.after(atMost);
+        Supplier<Outcome> watch = quiet.watch(accounts, settle, deadline);
+        AtomicReference<Outcome> latest = new AtomicReference<>(Outcome.BUSY);
+        waits.until(accounts, deadline, QuietAccounts.POLL, () -> {
+            latest.set(isDecided.getAsBoolean() ? Outcome.QUIET : watch.get());
+            return latest.get() != Outcome.BUSY;
+        });
+        return Objects.requireNonNull(latest.get());
     }
 
     /** The waits of an exact check after the wait for its count. Each ends early if the count is exceeded. */
@@ -99,7 +92,7 @@ final class CountedWait {
         private final IntSupplier count;
 
         /** Stays set, because the waits are then skipped, and a take-back can make the count right again. */
-        private volatile boolean failed;
+        private boolean failed;
 
         Settling(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
             this.accounts = accounts;
@@ -107,12 +100,15 @@ final class CountedWait {
             this.count = count;
         }
 
-        CompletableFuture<Optional<Objection>> run() {
+        Optional<Objection> run() {
             failed = count.getAsInt() != expected.count();
-            CompletableFuture<Optional<Objection>> found = failed
-                    ? completedFuture(Optional.empty())
-                    : expected.allowsPending() ? settle().thenApply(outcome -> Optional.empty()) : findObjection();
-            return found.thenApply(objection -> failed ? Optional.of(Objection.unsteady()) : objection);
+            Optional<Objection> objection = Optional.empty();
+            if (!failed && expected.allowsPending()) {
+                settle();
+            } else if (!failed) {
+                objection = findObjection();
+            }
+            return failed ? Optional.of(Objection.unsteady()) : objection;
         }
 
         private boolean hasFailed() {
@@ -122,23 +118,23 @@ final class CountedWait {
             return failed;
         }
 
-        private CompletableFuture<Outcome> settle() {
+        private Outcome settle() {
             return settle(expected.maxWait());
         }
 
         /** Ends as {@code BUSY} only if a message is still received or finished after the given time. */
-        private CompletableFuture<Outcome> settle(Duration time) {
+        private Outcome settle(Duration time) {
             return CountedWait.this.settle(accounts, expected.settle(), time.plus(expected.settle()), this::hasFailed);
         }
 
-        private CompletableFuture<Optional<Objection>> findObjection() {
+        private Optional<Objection> findObjection() {
             if (!expected.isNone()) {
                 return findUnfinishedWork();
             }
             // Read before settling: a consumer that starts at the end of it still needs time for its messages.
             boolean wasPolled = isPolled();
-            return settle().thenCompose(
-                            outcome -> wasPolled || hasNothingToPoll() ? objectionAfter(outcome) : awaitConsumer());
+            Outcome outcome = settle();
+            return wasPolled || hasNothingToPoll() ? objectionAfter(outcome) : awaitConsumer();
         }
 
         /** Only the history knows of a mapping that has been removed. */
@@ -155,65 +151,52 @@ final class CountedWait {
             return history.sinceReset(accounts).stream().anyMatch(event -> event.type() == type);
         }
 
-        private CompletableFuture<Optional<Objection>> awaitConsumer() {
-            return until(accounts, expected.patience(), () -> isPolled() || hasFailed())
-                    .thenCompose(isPolled -> isPolled
-                            ? findUnfinishedWork()
-                            : completedFuture(
-                                    Optional.of(Objection.notPolled(accounts, expected.patience(), pending(), texts))));
+        private Optional<Objection> awaitConsumer() {
+            return waits.until(accounts, expected.patience(), () -> isPolled() || hasFailed())
+                    ? findUnfinishedWork()
+                    : Optional.of(Objection.notPolled(accounts, expected.patience(), pending(), texts));
         }
 
-        private CompletableFuture<Optional<Objection>> findUnfinishedWork() {
-            return settle().thenCompose(this::objectionAfter);
+        private Optional<Objection> findUnfinishedWork() {
+            return objectionAfter(settle());
         }
 
-        private CompletableFuture<Optional<Objection>> objectionAfter(Outcome outcome) {
+        private Optional<Objection> objectionAfter(Outcome outcome) {
             return switch (outcome) {
-                case QUIET -> completedFuture(Optional.empty());
+                case QUIET -> Optional.empty();
                 case STALLED -> objectToWorkLeft();
-                case BUSY -> listWork().thenCompose(this::awaitEnd);
+                case BUSY -> awaitEnd(listWork());
             };
         }
 
-        private CompletableFuture<Optional<Objection>> objectToWorkLeft() {
-            return Deadlines.after(Duration.ZERO, quiet.countWorkLeft(accounts))
-                    .thenCompose(left -> left == 0
-                            ? completedFuture(Optional.empty())
-                            : listWork().thenCompose(known -> unfinished(left, known)));
+        private Optional<Objection> objectToWorkLeft() {
+            long left = quiet.countWorkLeft(accounts);
+            return left == 0 ? Optional.empty() : unfinished(left, listWork());
         }
 
         /**
          * An account with steady traffic is never quiet, so only the messages that are unfinished now must end. The
          * traffic must then go on or leave nothing behind, since their successors may get stuck.
          */
-        private CompletableFuture<Optional<Objection>> awaitEnd(List<MessageCopy> copies) {
+        private Optional<Objection> awaitEnd(List<MessageCopy> copies) {
             Set<Object> keys = copies.stream().map(Settling::key).collect(Collectors.toSet());
             Predicate<MessageCopy> isAwaited = copy -> keys.contains(key(copy));
-            return until(accounts, expected.settle(), () -> pending().stream().noneMatch(isAwaited) || hasFailed())
-                    .thenCompose(hasEnded -> listWork())
-                    .thenCompose(all -> {
-                        List<MessageCopy> left = all.stream().filter(isAwaited).toList();
-                        return left.isEmpty() ? settleAgain() : unfinished(left.size(), left);
-                    });
+            waits.until(accounts, expected.settle(), () -> pending().stream().noneMatch(isAwaited) || hasFailed());
+            List<MessageCopy> left = listWork().stream().filter(isAwaited).toList();
+            return left.isEmpty() ? settleAgain() : unfinished(left.size(), left);
         }
 
-        private CompletableFuture<Optional<Objection>> settleAgain() {
-            return settle(expected.settle())
-                    .thenCompose(outcome ->
-                            outcome == Outcome.STALLED ? objectToWorkLeft() : completedFuture(Optional.empty()));
+        private Optional<Objection> settleAgain() {
+            return settle(expected.settle()) == Outcome.STALLED ? objectToWorkLeft() : Optional.empty();
         }
 
-        private CompletableFuture<List<MessageCopy>> listWork() {
-            return query(() -> work.list(accounts));
+        private List<MessageCopy> listWork() {
+            return database.query(() -> work.list(accounts));
         }
 
-        private CompletableFuture<Optional<Objection>> unfinished(long number, List<MessageCopy> known) {
-            return query(() -> Optional.of(Objection.unfinished(
+        private Optional<Objection> unfinished(long number, List<MessageCopy> known) {
+            return database.query(() -> Optional.of(Objection.unfinished(
                     number, expected.settle(), known, work.withWaitingDuplicates(accounts), texts)));
-        }
-
-        private <T> CompletableFuture<T> query(Supplier<T> blocking) {
-            return Deadlines.after(Duration.ZERO, CompletableFuture.supplyAsync(blocking, executor));
         }
 
         private List<MessageCopy> pending() {

@@ -2,12 +2,14 @@ package dev.polyqueue.admin.testtools.check;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.time.Clocks;
 import java.time.Duration;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.ObjectUtils;
@@ -34,10 +35,14 @@ class DeadLetterClock {
     private final Clocks clocks;
     private final AccountTime time;
     private final MessageTexts texts;
+    private final DatabaseBulkhead database;
 
     /** The numbers of the events that earlier calls have returned, so that each dead letter satisfies only one call. */
-    private final Set<Long> returned = Collections.newSetFromMap(
-            Caffeine.newBuilder().maximumSize(10_000).<Long, Boolean>build().asMap());
+    private final Set<Long> returned = Collections.newSetFromMap(Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumSize(10_000)
+            .<Long, Boolean>build()
+            .asMap());
 
     DeadLetterClock(
             History history,
@@ -46,7 +51,8 @@ class DeadLetterClock {
             Waits waits,
             Clocks clocks,
             AccountTime time,
-            MessageTexts texts) {
+            MessageTexts texts,
+            DatabaseBulkhead database) {
         this.history = history;
         this.finder = finder;
         this.mapped = mapped;
@@ -54,41 +60,44 @@ class DeadLetterClock {
         this.clocks = clocks;
         this.time = time;
         this.texts = texts;
+        this.database = database;
     }
 
     /**
-     * Completes with the dead-lettered message's state in its source consumer group, or fails with
+     * Returns the dead-lettered message's state in its source consumer group, or fails with
      * {@link CheckFailedException}.
      *
      * @param maxWait how long to wait for the queue to exist, and for each delivery
      * @param processingTime how long a consumer gets to delete a message. A function gets the longer of the two times,
      *     and is waited for only until its outcome is known
      */
-    CompletableFuture<MessageCopy> advance(
-            Set<String> accounts, SourceFilter filter, Duration maxWait, Duration processingTime) {
+    MessageCopy advance(Set<String> accounts, SourceFilter filter, Duration maxWait, Duration processingTime) {
         long reset = lastReset(accounts);
-        return waits.untilQueried(
-                        accounts, maxWait, () -> finder.find(accounts, filter).thenApply(found -> !found.isEmpty()))
-                .thenCompose(exists -> finder.require(accounts, filter, 408))
-                .thenCompose(found -> {
-                    List<EventSource> sources =
-                            found.stream().filter(finder::hasDeadLetterQueue).toList();
-                    if (sources.isEmpty()) {
-                        throw CheckFailedException.conflict(
-                                "NoDeadLetterQueue",
-                                "No message can be dead-lettered" + filter.after("from")
-                                        + ", which has no dead-letter queue.",
-                                accounts);
-                    }
-                    return new Run(accounts, reset, filter, sources, maxWait, processingTime).nextDelivery();
-                });
+        Deadline deadline = Deadline.after(maxWait);
+        waits.untilQueried(
+                accounts,
+                deadline,
+                () -> !database.query(deadline, () -> finder.find(accounts, filter))
+                        .isEmpty());
+        List<EventSource> sources = database.query(
+                deadline,
+                () -> finder.require(accounts, filter, 408).stream()
+                        .filter(finder::hasDeadLetterQueue)
+                        .toList());
+        if (sources.isEmpty()) {
+            throw CheckFailedException.conflict(
+                    "NoDeadLetterQueue",
+                    "No message can be dead-lettered" + filter.after("from") + ", which has no dead-letter queue.",
+                    accounts);
+        }
+        return new Run(accounts, reset, filter, sources, maxWait, processingTime).untilDeadLettered();
     }
 
     private long lastReset(Set<String> accounts) {
         return accounts.stream().mapToLong(history::resetAt).max().orElse(0);
     }
 
-    /** The state of one call. Its steps run one after another. */
+    /** The state of one call. */
     private final class Run {
 
         private final Set<String> accounts;
@@ -97,7 +106,7 @@ class DeadLetterClock {
         private final List<EventSource> sources;
         private final Duration maxWait;
         private final Duration processingTime;
-        private final long deadline = System.nanoTime() + Durations.MAX_WAIT.toNanos();
+        private final Deadline deadline = Deadline.after(Durations.MAX_WAIT);
 
         /**
          * The arrival event number of the newest message that was not yet dead-lettered when the call began. Messages
@@ -174,31 +183,32 @@ class DeadLetterClock {
             return (handled > 0 || beganWithMessages) && pending().findAny().isEmpty();
         }
 
-        CompletableFuture<MessageCopy> nextDelivery() {
-            return finder.moveDueDeadLetters(sources)
-                    .thenCompose(moved -> waits.until(accounts, maxWait, () -> {
-                        read();
-                        return deadLetter().isPresent() || areAllGone() || latestDelivery() > handled;
-                    }))
-                    .thenCompose(this::decide);
+        MessageCopy untilDeadLettered() {
+            while (true) {
+                boolean inTime = awaitDelivery();
+                Optional<MessageCopy> dead = deadLetter();
+                if (dead.isPresent()) {
+                    returned.add(dead.get().last().number());
+                    return dead.get();
+                }
+                if (!inTime || areAllGone() || deadline.hasPassed()) {
+                    throw failure(inTime);
+                }
+                handled = latestDelivery();
+                int receives = receives();
+                boolean settled = mapped.of(sources).isEmpty() ? awaitConsumer() : awaitFunction();
+                if (!settled && receives() <= receives) { // a newer delivery gets its own time
+                    endVisibilityTimeouts();
+                }
+            }
         }
 
-        private CompletableFuture<MessageCopy> decide(boolean inTime) {
-            Optional<MessageCopy> dead = deadLetter();
-            if (dead.isPresent()) {
-                returned.add(dead.get().last().number());
-                return CompletableFuture.completedFuture(dead.get());
-            }
-            if (!inTime || areAllGone() || System.nanoTime() - deadline > 0) {
-                throw failure(inTime);
-            }
-            handled = latestDelivery();
-            int receives = receives();
-            return (mapped.of(sources).isEmpty() ? awaitConsumer() : awaitFunction())
-                    .thenCompose(settled -> settled || receives() > receives // a newer delivery gets its own time
-                            ? CompletableFuture.completedFuture(null)
-                            : endVisibilityTimeouts())
-                    .thenCompose(advanced -> nextDelivery());
+        private boolean awaitDelivery() {
+            database.run(() -> finder.moveDueDeadLetters(sources));
+            return waits.until(accounts, maxWait, () -> {
+                read();
+                return deadLetter().isPresent() || areAllGone() || latestDelivery() > handled;
+            });
         }
 
         /** Whether the clock need not move. */
@@ -207,30 +217,26 @@ class DeadLetterClock {
             return deadLetter().isPresent() || inFlight().findAny().isEmpty();
         }
 
-        private CompletableFuture<Boolean> awaitConsumer() {
+        private boolean awaitConsumer() {
             return waits.until(accounts, processingTime, this::isSettled);
         }
 
         /** Fails without an outcome, because the messages would stay hidden however far the clock moved. */
-        private CompletableFuture<Boolean> awaitFunction() {
+        private boolean awaitFunction() {
             Duration patience = ObjectUtils.max(maxWait, processingTime);
-            return waits.untilQueried(
-                            accounts,
-                            patience,
-                            () -> mapped.awaitIdle(accounts, patience)
-                                    .thenApply(idle -> idle
-                                            && MappedQueues.notReached(mapped.of(sources))
-                                                    .isEmpty()))
-                    .thenApply(hasOutcome -> {
-                        boolean settled = isSettled();
-                        if (!hasOutcome && !settled) {
-                            throw CheckFailedException.timeout(
-                                    expectation() + "a function has not answered" + FailureTexts.within(patience) + ":"
-                                            + texts.states(pending().toList()),
-                                    accounts);
-                        }
-                        return settled;
-                    });
+            boolean hasOutcome = waits.untilQueried(
+                    accounts,
+                    Deadline.after(patience),
+                    () -> mapped.awaitIdle(accounts, patience)
+                            && MappedQueues.notReached(mapped.of(sources)).isEmpty());
+            boolean settled = isSettled();
+            if (!hasOutcome && !settled) {
+                throw CheckFailedException.timeout(
+                        expectation() + "a function has not answered" + FailureTexts.within(patience) + ":"
+                                + texts.states(pending().toList()),
+                        accounts);
+            }
+            return settled;
         }
 
         private int receives() {
@@ -242,15 +248,13 @@ class DeadLetterClock {
                     .filter(copy -> copy.isInFlight(clocks.now(copy.source().account())));
         }
 
-        private CompletableFuture<Void> endVisibilityTimeouts() {
+        private void endVisibilityTimeouts() {
             handled = latestDelivery();
             Map<String, Long> ends = inFlight()
                     .collect(Collectors.toMap(
                             copy -> copy.source().account(), copy -> copy.last().visibleAt(), Math::max));
-            return CompletableFuture.allOf(ends.entrySet().stream()
-                    .map(end -> time.advance(
-                            end.getKey(), Duration.ofMillis(Math.max(0, end.getValue() - clocks.now(end.getKey())))))
-                    .toArray(CompletableFuture[]::new));
+            ends.forEach((account, end) ->
+                    time.advance(account, Duration.ofMillis(Math.max(0, end - clocks.now(account)))));
         }
 
         private String expectation() {

@@ -17,7 +17,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -91,16 +91,16 @@ class DeadLetterClockController {
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
                             schema = @Schema(implementation = Problem.class)))
-    CompletableFuture<DeadLettered> advanceUntilDeadLettered(
+    Callable<DeadLettered> advanceUntilDeadLettered(
             TestAccounts accounts, @RequestBody @Valid UntilDeadLettered request) {
-        return clock.advance(
-                        accounts.names(),
-                        SourceFilter.ofQueue(request.queue, request.consumerGroup, null),
-                        Durations.wait(Objects.requireNonNullElse(request.maxWait, "10s")),
-                        Durations.wait("processingTime", Objects.requireNonNullElse(request.processingTime, "1500ms")))
-                .thenApply(dead -> {
-                    idleWarnings.checkedDeadLetter(dead.last());
-                    return new DeadLettered(dead.receives(), EventView.of(dead.last(), names));
-                });
+        return () -> {
+            var dead = clock.advance(
+                    accounts.names(),
+                    SourceFilter.ofQueue(request.queue, request.consumerGroup, null),
+                    Durations.wait(Objects.requireNonNullElse(request.maxWait, "10s")),
+                    Durations.wait("processingTime", Objects.requireNonNullElse(request.processingTime, "1500ms")));
+            idleWarnings.checkedDeadLetter(dead.last());
+            return new DeadLettered(dead.receives(), EventView.of(dead.last(), names));
+        };
     }
 }

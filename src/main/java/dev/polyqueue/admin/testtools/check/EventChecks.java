@@ -1,19 +1,18 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventCursor;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
-import java.time.Duration;
+import dev.polyqueue.engine.concurrent.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -29,7 +28,7 @@ class EventChecks {
     private final CountedWait countedWait;
     private final WrongAccountDetector wrongAccount;
     private final MessageTexts texts;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
 
     EventChecks(
             History history,
@@ -37,35 +36,30 @@ class EventChecks {
             CountedWait countedWait,
             WrongAccountDetector wrongAccount,
             MessageTexts texts,
-            Executor testToolsExecutor) {
+            DatabaseBulkhead database) {
         this.history = history;
         this.finder = finder;
         this.countedWait = countedWait;
         this.wrongAccount = wrongAccount;
         this.texts = texts;
-        this.executor = testToolsExecutor;
+        this.database = database;
     }
 
     /** @param cursor the event number up to which the history was examined */
     record Found(List<MessageEvent> events, long cursor) {}
 
     /**
-     * Completes with the selected events once their count is as expected. Fails with {@link CheckFailedException} if it
+     * Returns the selected events once their count is as expected. Fails with {@link CheckFailedException} if it
      * is not, or if the check is meaningless because it could never fail.
      *
      * @param after the event number after which to count; null for the last reset
      */
-    CompletableFuture<Found> check(
-            Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
+    Found check(Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
         history.checkCursor(after);
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
-        return Deadlines.after(expected.maxWait(), check.findSources())
-                .thenCompose(sources -> countedWait.await(accounts, expected, check::count))
-                .thenCompose(objection -> !expected.isExact() && check.hasEnough()
-                        ? CompletableFuture.completedFuture(check.result())
-                        : Deadlines.after(
-                                Duration.ZERO,
-                                check.findSources().thenCompose(sources -> check.conclude(sources, objection))));
+        database.query(Deadline.after(expected.maxWait()), check::findSources); // refuses an ambiguous name at once
+        Optional<Objection> objection = countedWait.await(accounts, expected, check::count);
+        return !expected.isExact() && check.hasEnough() ? check.result() : check.conclude(objection);
     }
 
     private final class Check {
@@ -86,12 +80,14 @@ class EventChecks {
             this.expected = expected;
         }
 
-        CompletableFuture<List<EventSource>> findSources() {
-            return finder.find(accounts, filter.sources())
-                    .thenCompose(found -> finder.moveDueDeadLetters(found).thenApplyAsync(moved -> found, executor));
+        /** Also moves their due dead letters, so that those have their events. */
+        List<EventSource> findSources() {
+            List<EventSource> found = finder.find(accounts, filter.sources());
+            finder.moveDueDeadLetters(found);
+            return found;
         }
 
-        synchronized int count() {
+        int count() {
             for (MessageEvent event : cursor.next()) {
                 sourceHasEvents = sourceHasEvents || filter.selectsSource(event.source());
                 if (event.takesBackReceive()) {
@@ -116,23 +112,25 @@ class EventChecks {
             }
         }
 
-        synchronized boolean hasEnough() {
+        boolean hasEnough() {
             return sourceHasEvents && expected.isMetBy(selected.size());
         }
 
-        synchronized Found result() {
+        Found result() {
             return new Found(List.copyOf(selected), cursor.position());
         }
 
-        synchronized CompletableFuture<Found> conclude(List<EventSource> sources, Optional<Objection> objection) {
+        Found conclude(Optional<Objection> objection) {
+            List<EventSource> sources = database.query(this::findSources);
             count();
-            return sources.isEmpty() && !sourceHasEvents
-                    ? finder.require(accounts, filter.sources(), expected.count() > 0 ? 408 : 409)
-                            .thenApply(found -> verdict(found, objection))
-                    : CompletableFuture.completedFuture(verdict(sources, objection));
+            if (sources.isEmpty() && !sourceHasEvents) {
+                sources = database.query(
+                        () -> finder.require(accounts, filter.sources(), expected.count() > 0 ? 408 : 409));
+            }
+            return verdict(sources, objection);
         }
 
-        private synchronized Found verdict(List<EventSource> sources, Optional<Objection> objection) {
+        private Found verdict(List<EventSource> sources, Optional<Objection> objection) {
             boolean isCheck = expected.isExact() || expected.count() > 0;
             if (isCheck && selected.isEmpty() && filter.selectsOnly(EventType.DEAD_LETTERED)) {
                 checkDeadLetterQueue(sources);
@@ -169,7 +167,7 @@ class EventChecks {
         private void checkDeadLetterQueue(List<EventSource> sources) {
             if (filter.sources().isAboutQueues()
                     && !sources.isEmpty()
-                    && sources.stream().noneMatch(finder::hasDeadLetterQueue)) {
+                    && database.query(() -> sources.stream().noneMatch(finder::hasDeadLetterQueue))) {
                 throw CheckFailedException.conflict(
                         "NoDeadLetterQueue",
                         "There can be no deadLettered event" + filter.sources() + ", which has no dead-letter queue."

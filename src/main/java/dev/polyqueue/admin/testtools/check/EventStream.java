@@ -4,6 +4,7 @@ import dev.polyqueue.admin.testtools.history.EventCursor;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,7 +36,7 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
     private final EventCursor cursor;
     private final EventFilter filter;
     private final Function<MessageEvent, EventView> view;
-    private final Executor executor;
+    private final WorkerPool pool;
     private final Runnable stopListening;
     private final Deque<MessageEvent> unsent = new ArrayDeque<>();
 
@@ -50,11 +50,11 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
             @Nullable Long after,
             EventFilter filter,
             Function<MessageEvent, EventView> view,
-            Executor executor) {
+            WorkerPool pool) {
         this.cursor = new EventCursor(history, accounts, after);
         this.filter = filter;
         this.view = view;
-        this.executor = executor;
+        this.pool = pool;
         this.stopListening = history.listen(accounts, () -> newEvents.complete(true));
     }
 
@@ -64,7 +64,7 @@ final class EventStream implements Supplier<CompletableFuture<Optional<byte[]>>>
         CompletableFuture<Boolean> due = unsent.isEmpty()
                 ? newEvents.completeOnTimeout(false, HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS)
                 : CompletableFuture.completedFuture(true);
-        return due.thenApplyAsync(ignored -> Optional.of(nextPart()), executor);
+        return due.thenCompose(ignored -> pool.submit(() -> Optional.of(nextPart())));
     }
 
     private byte[] nextPart() {

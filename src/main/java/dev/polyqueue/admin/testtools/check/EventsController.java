@@ -1,12 +1,15 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.platform.http.StreamedResponse;
 import io.swagger.v3.oas.annotations.Hidden;
@@ -22,8 +25,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -44,7 +46,8 @@ class EventsController {
     private final SourceFinder finder;
     private final SourceNames names;
     private final IdleWarnings idleWarnings;
-    private final Executor executor;
+    private final WorkerPool pool;
+    private final DatabaseBulkhead database;
 
     EventsController(
             History history,
@@ -52,13 +55,15 @@ class EventsController {
             SourceFinder finder,
             SourceNames names,
             IdleWarnings idleWarnings,
-            Executor testToolsExecutor) {
+            WorkerPool testToolsPool,
+            DatabaseBulkhead database) {
         this.history = history;
         this.checks = checks;
         this.finder = finder;
         this.names = names;
         this.idleWarnings = idleWarnings;
-        this.executor = testToolsExecutor;
+        this.pool = testToolsPool;
+        this.database = database;
     }
 
     /**
@@ -114,7 +119,7 @@ class EventsController {
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
                             schema = @Schema(implementation = Problem.class)))
-    CompletableFuture<Events> findEvents(
+    Callable<Events> findEvents(
             TestAccounts accounts,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable Long after,
@@ -125,13 +130,13 @@ class EventsController {
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
         ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
-        return finder.readFilter(expected.maxWait(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS))
-                .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected)
-                        .thenApply(found -> {
-                            idleWarnings.checked(filter, found.events());
-                            return found;
-                        }))
-                .thenApply(found -> new Events(views(found.events()), String.valueOf(found.cursor())));
+        return () -> {
+            EventFilter filter = database.query(
+                    Deadline.after(expected.maxWait()), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS));
+            EventChecks.Found found = checks.check(accounts.names(), after, filter, expected);
+            idleWarnings.checked(filter, found.events());
+            return new Events(views(found.events()), String.valueOf(found.cursor()));
+        };
     }
 
     private EventFilter filter(TestAccounts accounts, Map<String, String> parameters, Set<String> others) {
@@ -152,7 +157,7 @@ class EventsController {
             throws IOException {
         EventFilter filter = filter(accounts, parameters, Set.of("account", "after"));
         if (lastId == null && !filter.sources().selectsAll()) { // a stream may resume after its queue was deleted
-            finder.requireNow(accounts.names(), filter.sources(), 409);
+            finder.require(accounts.names(), filter.sources(), 409);
         }
         response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
         response.setHeader("X-Accel-Buffering", "no"); // otherwise nginx buffers the events
@@ -162,7 +167,7 @@ class EventsController {
                 lastId == null ? after : lastId,
                 filter,
                 event -> EventView.of(event, names),
-                executor);
+                pool);
         StreamedResponse.begin(request, events, events::close);
     }
 

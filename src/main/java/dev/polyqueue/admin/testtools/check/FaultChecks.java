@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.fault.Fault;
@@ -11,6 +12,7 @@ import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -42,7 +42,7 @@ class FaultChecks {
     private final CountedWait countedWait;
     private final SourceFinder finder;
     private final MappedQueues mapped;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
 
     FaultChecks(
             Faults faults,
@@ -51,14 +51,14 @@ class FaultChecks {
             CountedWait countedWait,
             SourceFinder finder,
             MappedQueues mapped,
-            Executor testToolsExecutor) {
+            DatabaseBulkhead database) {
         this.faults = faults;
         this.journal = journal;
         this.waits = waits;
         this.countedWait = countedWait;
         this.finder = finder;
         this.mapped = mapped;
-        this.executor = testToolsExecutor;
+        this.database = database;
     }
 
     /** @throws InvalidRequestException if the fault names both a queue and a topic */
@@ -72,22 +72,23 @@ class FaultChecks {
     }
 
     /**
-     * Completes when the fault has hit the given number of requests and they have ended. Fails with
+     * Returns when the fault has hit the given number of requests and they have ended. Fails with
      * {@link CheckFailedException} if that does not happen in time.
      */
-    CompletableFuture<Fault> awaitHits(Set<String> accounts, String id, int hits, Duration wait) {
+    Fault awaitHits(Set<String> accounts, String id, int hits, Duration wait) {
         Fault fault = faults.find(accounts, id).orElseThrow(() -> unknown(accounts, id));
         Integer times = fault.request().times();
         if (times != null && hits > times) {
             throw new InvalidRequestException("hits is " + hits + ", but " + fault + " hits only "
                     + FailureTexts.count(times, "request") + ". Add it with times = " + hits);
         }
-        return waits.until(accounts, wait, () -> fault.answers() >= hits || fault.isOver() && fault.hits() < hits)
-                .thenCompose(over -> fault.answers() >= hits
-                        ? CompletableFuture.completedFuture(fault)
-                        : reason(accounts, fault).thenApply(reason -> {
-                            throw CheckFailedException.timeout(notHit(fault, hits, wait, reason), accounts);
-                        }));
+        Deadline deadline = Deadline.after(wait);
+        waits.until(accounts, wait, () -> fault.answers() >= hits || fault.isOver() && fault.hits() < hits);
+        if (fault.answers() < hits) {
+            throw CheckFailedException.timeout(
+                    notHit(fault, hits, wait, database.query(deadline, () -> reason(accounts, fault))), accounts);
+        }
+        return fault;
     }
 
     private static String notHit(Fault fault, int wanted, Duration wait, String reason) {
@@ -108,14 +109,12 @@ class FaultChecks {
      * finish first; otherwise the outcome would depend on whether their last request comes just before or just after
      * the end of the test.
      */
-    CompletableFuture<Void> verify(Set<String> accounts) {
+    void verify(Set<String> accounts) {
         BooleanSupplier isDecided = () -> withoutHits(accounts).stream().allMatch(Fault::isOver);
-        CompletableFuture<Void> check = isDecided.getAsBoolean()
-                ? failIfAny(accounts, withoutHits(accounts))
-                : countedWait
-                        .settle(accounts, SETTLE, SETTLE, isDecided)
-                        .thenCompose(settled -> failIfAny(accounts, withoutHits(accounts)));
-        return Deadlines.after(SETTLE, check);
+        if (!isDecided.getAsBoolean()) {
+            countedWait.settle(accounts, SETTLE, SETTLE, isDecided);
+        }
+        failIfAny(accounts, withoutHits(accounts));
     }
 
     private List<Fault> withoutHits(Set<String> accounts) {
@@ -124,40 +123,39 @@ class FaultChecks {
                 .toList();
     }
 
-    private CompletableFuture<Void> failIfAny(Set<String> accounts, List<Fault> idle) {
+    private void failIfAny(Set<String> accounts, List<Fault> idle) {
         if (idle.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+            return;
         }
-        List<CompletableFuture<String>> texts = idle.stream()
+        String text = database.query(() -> idle.stream()
                 .limit(MAX_LISTED)
-                .map(fault -> reason(accounts, fault)
-                        .thenApply(reason -> "The test added " + fault + ", but it hit no request. " + reason))
-                .toList();
+                .map(fault -> "The test added " + fault + ", but it hit no request. " + reason(accounts, fault))
+                .collect(Collectors.joining("\n")));
         String more = idle.size() > MAX_LISTED
                 ? "\n" + FailureTexts.count(idle.size() - MAX_LISTED, "more fault") + " hit none either."
                 : "";
-        return CompletableFuture.allOf(texts.toArray(CompletableFuture[]::new)).thenRun(() -> {
-            String text = texts.stream().map(CompletableFuture::join).collect(Collectors.joining("\n"));
-            throw CheckFailedException.conflict("FaultNotHit", text + more, accounts);
-        });
+        throw CheckFailedException.conflict("FaultNotHit", text + more, accounts);
     }
 
     /** Explains why a fault has not hit more requests. */
-    private CompletableFuture<String> reason(Set<String> accounts, Fault fault) {
-        return finder.require(accounts, target(fault.request()), 409)
-                .handleAsync(
-                        (found, failure) -> {
-                            List<RequestView> requests =
-                                    journal.select(accounts, null).requests();
-                            return failure != null
-                                            && EngineException.causeOf(failure) instanceof CheckFailedException unknown
-                                            && requests.stream()
-                                                    .noneMatch(each -> fault.matchesTarget(
-                                                            each.queue(), each.consumerGroup(), each.topic()))
-                                    ? String.valueOf(unknown.getMessage())
-                                    : reason(accounts, fault, requests) + mappingHint(accounts, fault);
-                        },
-                        executor);
+    private String reason(Set<String> accounts, Fault fault) {
+        List<RequestView> requests = journal.select(accounts, null).requests();
+        boolean wasNamed = requests.stream()
+                .anyMatch(each -> fault.matchesTarget(each.queue(), each.consumerGroup(), each.topic()));
+        return (wasNamed ? Optional.<String>empty() : whyUnknown(accounts, fault))
+                .orElseGet(() -> reason(accounts, fault, requests) + mappingHint(accounts, fault));
+    }
+
+    /** Says that the fault's queue or topic does not exist; empty if it does. */
+    private Optional<String> whyUnknown(Set<String> accounts, Fault fault) {
+        try {
+            finder.require(accounts, target(fault.request()), 409);
+            return Optional.empty();
+        } catch (CheckFailedException unknown) {
+            return Optional.of(String.valueOf(unknown.getMessage()));
+        } catch (InvalidRequestException | EngineException ambiguousOrOutage) {
+            return Optional.empty();
+        }
     }
 
     private String mappingHint(Set<String> accounts, Fault fault) {

@@ -20,7 +20,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -128,7 +128,7 @@ class FaultsController {
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
                             schema = @Schema(implementation = Problem.class)))
-    CompletableFuture<FaultView> getFault(
+    Callable<FaultView> getFault(
             TestAccounts accounts,
             @PathVariable("id") String id,
             @RequestParam(required = false)
@@ -138,8 +138,7 @@ class FaultsController {
             @RequestParam(defaultValue = "0s") String wait) {
         Duration maxWait = Durations.wait(wait);
         int expected = hits != null ? hits : maxWait.isZero() ? 0 : 1;
-        return Deadlines.after(maxWait, checks.awaitHits(accounts.names(), id, expected, maxWait))
-                .thenApply(FaultView::of);
+        return () -> FaultView.of(checks.awaitHits(accounts.names(), id, expected, maxWait));
     }
 
     /**
@@ -157,8 +156,11 @@ class FaultsController {
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
                             schema = @Schema(implementation = Problem.class)))
-    CompletableFuture<Void> verifyFaults(TestAccounts accounts) {
-        return checks.verify(accounts.names());
+    Callable<Void> verifyFaults(TestAccounts accounts) {
+        return () -> {
+            checks.verify(accounts.names());
+            return null;
+        };
     }
 
     /** Removes all faults. */

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
@@ -11,6 +12,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.platform.AccountWarnings;
@@ -24,7 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +57,7 @@ class IdleController {
     private final IdleWarnings idleWarnings;
     private final SourceNames names;
     private final AccountWarnings warnings;
+    private final DatabaseBulkhead database;
 
     IdleController(
             MessageService messages,
@@ -67,7 +70,8 @@ class IdleController {
             UnfinishedWork work,
             IdleWarnings idleWarnings,
             SourceNames names,
-            AccountWarnings warnings) {
+            AccountWarnings warnings,
+            DatabaseBulkhead database) {
         this.messages = messages;
         this.history = history;
         this.finder = finder;
@@ -79,6 +83,7 @@ class IdleController {
         this.idleWarnings = idleWarnings;
         this.names = names;
         this.warnings = warnings;
+        this.database = database;
     }
 
     /** The number of messages left in the selected consumer groups, not counting dead letters. */
@@ -142,7 +147,7 @@ class IdleController {
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
                             schema = @Schema(implementation = Problem.class)))
-    CompletableFuture<ResponseEntity<?>> awaitIdle(
+    Callable<ResponseEntity<?>> awaitIdle(
             TestAccounts accounts,
             @PathVariable("queue") String name,
             @RequestParam(required = false) @Nullable String consumerGroup,
@@ -154,36 +159,40 @@ class IdleController {
         Duration maxWait = Durations.wait(wait);
         String server = Reports.serverUrl(request);
         String path = request.getServletPath();
+        return () -> {
+            Deadline deadline = Deadline.after(maxWait);
+            Count count = awaitNoneLeft(owners, filter, deadline);
+            if (!count.left.isNone()) {
+                String text = "Expected no message to be left" + filter + FailureTexts.within(maxWait)
+                        + explanation(owners, count.counted, count.left);
+                String report = database.query(deadline, () -> reports.complete(text, owners, server));
+                return new NotIdle(report, count.left).toResponse(path);
+            }
+            wrongAccount.refuse(owners, name + " is idle");
+            idleWarnings.awaited(Stream.<EventSource>concat(count.counted.stream(), count.ignored.stream())
+                    .toList());
+            warnOfMessages(count.ignored, deadline);
+            return ResponseEntity.ok(count.left);
+        };
+    }
+
+    /** Returns the last count, which has messages left if the time was up. */
+    private Count awaitNoneLeft(Set<String> accounts, SourceFilter filter, Deadline deadline) {
+        List<EventSource> sources = database.query(deadline, () -> finder.require(accounts, filter, 409));
         AtomicReference<Count> latest = new AtomicReference<>();
-        CompletableFuture<ResponseEntity<?>> check = finder.require(owners, filter, 409)
-                .thenCompose(sources -> waits.untilQueried(
-                        owners,
-                        maxWait,
-                        () -> count(sources).thenApply(count -> {
-                            latest.set(count);
-                            return count.left.isNone();
-                        })))
-                .thenCompose(isIdle -> {
-                    Count count = Objects.requireNonNull(latest.get());
-                    if (isIdle) {
-                        wrongAccount.refuse(owners, name + " is idle");
-                        idleWarnings.awaited(Stream.<EventSource>concat(count.counted.stream(), count.ignored.stream())
-                                .toList());
-                        return warnOfMessages(count.ignored).thenApply(warned -> ResponseEntity.ok(count.left));
-                    }
-                    String text = "Expected no message to be left" + filter + FailureTexts.within(maxWait)
-                            + explanation(owners, count.counted, count.left);
-                    return CompletableFuture.<ResponseEntity<?>>completedFuture(
-                            new NotIdle(reports.complete(text, owners, server), count.left).toResponse(path));
-                });
-        return Deadlines.after(maxWait, check);
+        waits.untilQueried(accounts, deadline, () -> {
+            Count count = database.query(deadline, () -> count(sources));
+            latest.set(count);
+            return count.left.isNone();
+        });
+        return Objects.requireNonNull(latest.get());
     }
 
     /** @param left the messages in the {@code counted} consumer groups */
     private record Count(List<EventSource> counted, List<InQueue> ignored, Left left) {}
 
     /** Once one of a queue's selected consumer groups has been polled, ignores those that never have been. */
-    private CompletableFuture<Count> count(List<EventSource> sources) {
+    private Count count(List<EventSource> sources) {
         List<InQueue> groups = sources.stream().map(InQueue.class::cast).toList();
         Set<Long> polledQueues = groups.stream()
                 .filter(work::hasHadConsumer)
@@ -194,34 +203,32 @@ class IdleController {
                 .toList();
         List<EventSource> counted =
                 sources.stream().filter(source -> !ignored.contains(source)).toList();
-        CompletableFuture<Left> left = finder.moveDueDeadLetters(sources).thenApply(moved -> Left.NONE);
+        finder.moveDueDeadLetters(sources);
+        Left left = Left.NONE;
         for (EventSource source : counted) {
-            left = left.thenCompose(before -> counts((InQueue) source).thenApply(before::plus));
+            left = left.plus(counts((InQueue) source));
         }
-        return left.thenApply(sum -> new Count(counted, ignored, sum));
+        return new Count(counted, ignored, left);
     }
 
-    private CompletableFuture<MessageCounts> counts(InQueue group) {
+    private MessageCounts counts(InQueue group) {
         return messages.counts(group.queue(), group.consumerGroups().get(0));
     }
 
     /** Leaves out the primary consumer group, which is enabled by default and which most applications never read. */
-    private CompletableFuture<?> warnOfMessages(List<InQueue> ignored) {
-        CompletableFuture<?> warned = CompletableFuture.completedFuture(null);
+    private void warnOfMessages(List<InQueue> ignored, Deadline deadline) {
         for (InQueue group : ignored) {
-            if (!group.consumerGroups().get(0).primary()) {
-                warned = warned.thenCompose(before -> counts(group).thenAccept(counts -> {
-                    if (!Left.NONE.plus(counts).isNone()) {
-                        warnings.add(
-                                group.account(),
-                                "awaitIdle ignored the messages in " + names.label(group)
-                                        + ", because nobody has polled that group. Is its consumer running? If it"
-                                        + " has none, name the consumer group to wait for.");
-                    }
-                }));
+            if (!group.consumerGroups().get(0).primary()
+                    && !Left.NONE
+                            .plus(database.query(deadline, () -> counts(group)))
+                            .isNone()) {
+                warnings.add(
+                        group.account(),
+                        "awaitIdle ignored the messages in " + names.label(group)
+                                + ", because nobody has polled that group. Is its consumer running? If it"
+                                + " has none, name the consumer group to wait for.");
             }
         }
-        return warned;
     }
 
     private String explanation(Set<String> accounts, List<EventSource> sources, Left left) {

@@ -50,6 +50,7 @@ final class IdleWarnings implements AccountState, ServerState {
     }
 
     private final Map<String, Test> tests = Caffeine.newBuilder()
+            .executor(Runnable::run)
             .maximumSize(MAX_ACCOUNTS)
             .<String, Test>build()
             .asMap();

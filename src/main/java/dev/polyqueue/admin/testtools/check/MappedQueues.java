@@ -5,12 +5,12 @@ import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.api.aws.lambda.poll.ActiveMapping;
 import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.engine.concurrent.Futures;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Component;
 
 /** Tells checks about event source mappings, which make no requests and are therefore not in the journal. */
@@ -59,11 +59,8 @@ final class MappedQueues {
     }
 
     /** Waits until no invocation runs in the accounts; false if the time was up first. */
-    CompletableFuture<Boolean> awaitIdle(Set<String> accounts, Duration atMost) {
-        return accounts.stream()
-                .map(account -> pollers.awaitIdle(account, atMost))
-                .reduce(
-                        CompletableFuture.completedFuture(true),
-                        (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
+    boolean awaitIdle(Set<String> accounts, Duration atMost) {
+        return accounts.stream().map(account -> pollers.awaitIdle(account, atMost)).toList().stream()
+                .allMatch(Futures::await);
     }
 }

@@ -1,12 +1,12 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Callable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -19,11 +19,11 @@ import org.springframework.web.bind.annotation.RestController;
 class ReportController {
 
     private final Reports reports;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
 
-    ReportController(Reports reports, Executor testToolsExecutor) {
+    ReportController(Reports reports, DatabaseBulkhead database) {
         this.reports = reports;
-        this.executor = testToolsExecutor;
+        this.database = database;
     }
 
     /** @param message human-readable text of several lines */
@@ -34,8 +34,8 @@ class ReportController {
      * the remaining messages, and links to the console.
      */
     @GetMapping
-    CompletableFuture<AccountReport> getReport(TestAccounts accounts, HttpServletRequest request) {
+    Callable<AccountReport> getReport(TestAccounts accounts, HttpServletRequest request) {
         String server = Reports.serverUrl(request);
-        return CompletableFuture.supplyAsync(() -> new AccountReport(reports.of(accounts.names(), server)), executor);
+        return () -> new AccountReport(database.call(() -> reports.of(accounts.names(), server)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.history.EventSource;
@@ -9,14 +10,10 @@ import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestJournal.Selection;
 import dev.polyqueue.admin.testtools.journal.RequestView;
-import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.platform.http.InvalidRequestException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -37,7 +34,7 @@ class RequestChecks {
     private final SourceFinder finder;
     private final SourceNames names;
     private final WrongAccountDetector wrongAccount;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
 
     RequestChecks(
             History history,
@@ -47,7 +44,7 @@ class RequestChecks {
             SourceFinder finder,
             SourceNames names,
             WrongAccountDetector wrongAccount,
-            Executor testToolsExecutor) {
+            DatabaseBulkhead database) {
         this.history = history;
         this.journal = journal;
         this.faults = faults;
@@ -55,28 +52,21 @@ class RequestChecks {
         this.finder = finder;
         this.names = names;
         this.wrongAccount = wrongAccount;
-        this.executor = testToolsExecutor;
+        this.database = database;
     }
 
     /**
-     * Completes with the selected requests once their count is as expected. Fails with {@link CheckFailedException} if
+     * Returns the selected requests once their count is as expected. Fails with {@link CheckFailedException} if
      * it is not, or if the check is meaningless because it could never fail.
      *
      * @param after the request number after which to count; null for the last reset
      */
-    CompletableFuture<Selection> check(
-            Set<String> accounts, @Nullable Long after, RequestFilter filter, ExpectedCount expected) {
+    Selection check(Set<String> accounts, @Nullable Long after, RequestFilter filter, ExpectedCount expected) {
         history.checkCursor(after);
         checkFault(accounts, filter);
-        return countedWait
-                .await(accounts, expected, new Counter(accounts, after, filter))
-                .thenCompose(objection -> Deadlines.after(
-                        Duration.ZERO,
-                        checkSource(accounts, filter, expected)
-                                .thenApplyAsync(
-                                        known -> verdict(
-                                                accounts, journal.select(accounts, after), filter, expected, objection),
-                                        executor)));
+        Optional<Objection> objection = countedWait.await(accounts, expected, new Counter(accounts, after, filter));
+        checkSource(accounts, filter, expected);
+        return verdict(accounts, journal.select(accounts, after), filter, expected, objection);
     }
 
     /** Counts incrementally, to hold the journal's lock only briefly, because every API request needs it. */
@@ -94,7 +84,7 @@ class RequestChecks {
         }
 
         @Override
-        public synchronized int getAsInt() {
+        public int getAsInt() {
             Selection added = journal.select(accounts, cursor);
             cursor = added.cursor();
             count += count(selected(added, filter));
@@ -125,27 +115,28 @@ class RequestChecks {
      * Checks that the filter's queue or topic is known. A name that a request has used counts as known even if no such
      * queue exists, because a test may check exactly that.
      */
-    private CompletableFuture<?> checkSource(Set<String> accounts, RequestFilter filter, ExpectedCount expected) {
+    private void checkSource(Set<String> accounts, RequestFilter filter, ExpectedCount expected) {
         if (filter.source().selectsAll()) {
-            return CompletableFuture.completedFuture(null);
+            return;
         }
         List<RequestView> naming = journal.after(0, accounts).stream()
                 .filter(filter::selectsSource)
                 .toList();
         if (naming.stream().anyMatch(request -> !expected.isNone() || filter.selectsAction(request))) {
-            return CompletableFuture.completedFuture(null);
+            return;
         }
-        CompletableFuture<List<EventSource>> found = naming.isEmpty()
-                ? finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
-                : finder.find(accounts, filter.source());
-        return found.exceptionallyCompose(failure -> EngineException.causeOf(failure) instanceof InvalidRequestException
-                        ? CompletableFuture.completedFuture(List.of()) // the journal goes by name alone
-                        : CompletableFuture.failedFuture(failure))
-                .thenAccept(sources -> {
-                    if (!sources.isEmpty()) {
-                        checkSelectable(accounts, filter, expected, sources);
-                    }
-                });
+        List<EventSource> sources = database.query(() -> {
+            try {
+                return naming.isEmpty()
+                        ? finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
+                        : finder.find(accounts, filter.source());
+            } catch (InvalidRequestException ambiguous) {
+                return List.of(); // the journal goes by name alone
+            }
+        });
+        if (!sources.isEmpty()) {
+            checkSelectable(accounts, filter, expected, sources);
+        }
     }
 
     private void checkSelectable(

@@ -1,10 +1,12 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -14,7 +16,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,11 +34,13 @@ class RequestsController {
     private final RequestChecks checks;
     private final ApiNames apis;
     private final SourceFinder finder;
+    private final DatabaseBulkhead database;
 
-    RequestsController(RequestChecks checks, ApiNames apis, SourceFinder finder) {
+    RequestsController(RequestChecks checks, ApiNames apis, SourceFinder finder, DatabaseBulkhead database) {
         this.checks = checks;
         this.apis = apis;
         this.finder = finder;
+        this.database = database;
     }
 
     /**
@@ -85,7 +89,7 @@ class RequestsController {
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
                             schema = @Schema(implementation = Problem.class)))
-    CompletableFuture<Requests> findRequests(
+    Callable<Requests> findRequests(
             TestAccounts accounts,
             @Parameter(hidden = true) @RequestParam Map<String, String> parameters,
             @RequestParam(required = false) @Nullable Long after,
@@ -96,9 +100,12 @@ class RequestsController {
             @RequestParam(defaultValue = ExpectedCount.SETTLE) String settle,
             @RequestParam(defaultValue = "false") boolean allowPending) {
         ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
-        return finder.readFilter(expected.maxWait(), () -> filter(accounts, parameters))
-                .thenCompose(filter -> checks.check(accounts.names(), after, filter, expected))
-                .thenApply(found -> new Requests(found.requests(), String.valueOf(found.cursor())));
+        return () -> {
+            RequestFilter filter =
+                    database.query(Deadline.after(expected.maxWait()), () -> filter(accounts, parameters));
+            var found = checks.check(accounts.names(), after, filter, expected);
+            return new Requests(found.requests(), String.valueOf(found.cursor()));
+        };
     }
 
     private RequestFilter filter(TestAccounts accounts, Map<String, String> parameters) {

@@ -8,6 +8,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.SourceNames;
 import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
@@ -15,22 +16,18 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Finds the queues and topics that a check names, or explains why there are none. */
+/** Finds the queues and topics that a check names, or explains why there are none. Calls block on the database. */
 @Component
 @ConditionalOnTestTools
 final class SourceFinder {
@@ -42,22 +39,13 @@ final class SourceFinder {
     private final MessageService messages;
     private final SourceNames names;
     private final Set<String> defaultAccounts;
-    private final Executor executor;
 
-    /** @param accountExecutor runs the blocking database calls */
-    SourceFinder(
-            QueueService queues,
-            TopicService topics,
-            MessageService messages,
-            SourceNames names,
-            ApiNames apis,
-            Executor accountExecutor) {
+    SourceFinder(QueueService queues, TopicService topics, MessageService messages, SourceNames names, ApiNames apis) {
         this.queues = queues;
         this.topics = topics;
         this.messages = messages;
         this.names = names;
         this.defaultAccounts = TestAccounts.defaultsOf(apis.all()).names();
-        this.executor = accountExecutor;
     }
 
     /**
@@ -65,16 +53,7 @@ final class SourceFinder {
      * same name in different APIs are all selected. Fails with {@link InvalidRequestException} if the name is ambiguous
      * within one API.
      */
-    CompletableFuture<List<EventSource>> find(Set<String> accounts, SourceFilter filter) {
-        return CompletableFuture.supplyAsync(() -> findNow(accounts, filter), executor);
-    }
-
-    /** Reads a check's filter off the request's thread, because resolving its names blocks on the database. */
-    <T> CompletableFuture<T> readFilter(Duration wait, Supplier<T> filter) {
-        return Deadlines.after(wait, CompletableFuture.supplyAsync(filter, executor));
-    }
-
-    private List<EventSource> findNow(Set<String> accounts, SourceFilter filter) {
+    List<EventSource> find(Set<String> accounts, SourceFilter filter) {
         List<EventSource> all = existing(accounts, filter);
         List<EventSource> found = selected(all, resolve(all, filter));
         checkOneGroup(found, filter);
@@ -83,7 +62,7 @@ final class SourceFinder {
     }
 
     /**
-     * Lets the filter's queue name stand for a consumer group, unless a queue has that name. Blocks on the database.
+     * Lets the filter's queue name stand for a consumer group, unless a queue has that name.
      */
     SourceFilter resolve(Set<String> accounts, SourceFilter filter) {
         return filter.queue() == null ? filter : resolve(existing(accounts, filter), filter);
@@ -98,7 +77,7 @@ final class SourceFinder {
 
     /**
      * Translates a filter into the plain names by which requests and faults are matched, such as {@code orders-dlq} and
-     * {@code billing} for {@code billing-dlq}. Returns it unchanged if it selects nothing yet. Blocks on the database.
+     * {@code billing} for {@code billing-dlq}. Returns it unchanged if it selects nothing yet.
      *
      * @throws InvalidRequestException if the plain names would select other queues or topics too
      */
@@ -138,13 +117,8 @@ final class SourceFinder {
      *
      * @param status the HTTP status of that failure
      */
-    CompletableFuture<List<EventSource>> require(Set<String> accounts, SourceFilter filter, int status) {
-        return CompletableFuture.supplyAsync(() -> requireNow(accounts, filter, status), executor);
-    }
-
-    /** Like {@link #require}, but blocks on the database. */
-    List<EventSource> requireNow(Set<String> accounts, SourceFilter filter, int status) {
-        List<EventSource> found = findNow(accounts, filter);
+    List<EventSource> require(Set<String> accounts, SourceFilter filter, int status) {
+        List<EventSource> found = find(accounts, filter);
         if (found.isEmpty() && !filter.selectsAll() && !filter.isAboutPhone()) {
             throw unknown(accounts, filter, status);
         }
@@ -155,16 +129,15 @@ final class SourceFinder {
      * Moves the queues' due dead letters. OCI and MNS clients would already find them in the dead-letter queue, but the
      * engine moves them lazily.
      */
-    CompletableFuture<?> moveDueDeadLetters(List<? extends EventSource> sources) {
-        return CompletableFuture.allOf(sources.stream()
+    void moveDueDeadLetters(List<? extends EventSource> sources) {
+        sources.stream()
                 .flatMap(source -> source instanceof InQueue in ? Stream.of(in.queue()) : Stream.empty())
                 .distinct()
-                .flatMap(queue -> queue.consumerGroups().stream()
-                        .map(consumerGroup -> messages.deadLetterExhausted(queue, consumerGroup)))
-                .toArray(CompletableFuture[]::new));
+                .forEach(queue -> queue.consumerGroups()
+                        .forEach(consumerGroup -> Futures.await(messages.deadLetterExhausted(queue, consumerGroup))));
     }
 
-    /** Whether the source dead-letters messages that are received too often. May block on the database. */
+    /** Whether the source dead-letters messages that are received too often. */
     boolean hasDeadLetterQueue(EventSource source) {
         if (!(source instanceof InQueue in) || in.isDeadLetterGroup()) {
             return false;

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.EventSource;
@@ -19,7 +20,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -41,10 +42,12 @@ class TriggersController {
 
     private final SourceFinder finder;
     private final AttachedTriggers triggers;
+    private final DatabaseBulkhead database;
 
-    TriggersController(SourceFinder finder, AttachedTriggers triggers) {
+    TriggersController(SourceFinder finder, AttachedTriggers triggers, DatabaseBulkhead database) {
         this.finder = finder;
         this.triggers = triggers;
+        this.database = database;
     }
 
     /**
@@ -75,17 +78,20 @@ class TriggersController {
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
                             schema = @Schema(implementation = Problem.class)))
-    CompletableFuture<AttachedTrigger> attachTrigger(
+    Callable<AttachedTrigger> attachTrigger(
             TestAccounts accounts,
             @PathVariable("queue") String name,
             @RequestParam(required = false) @Nullable String region,
             @RequestBody @Valid TriggerRequest request) {
-        return finder.require(accounts.names(), SourceFilter.ofQueue(name, null, region), 409)
-                .thenCompose(sources -> triggers.attach(sqsQueue(sources, name), request))
-                .thenApply(mapping -> new AttachedTrigger(
-                        mapping.id(),
-                        mapping.function().name(),
-                        FunctionArn.of(mapping.function()).toArn().toString()));
+        return () -> {
+            SourceFilter filter = SourceFilter.ofQueue(name, null, region);
+            List<EventSource> sources = database.call(() -> finder.require(accounts.names(), filter, 409));
+            var mapping = triggers.attach(sqsQueue(sources, name), request);
+            return new AttachedTrigger(
+                    mapping.id(),
+                    mapping.function().name(),
+                    FunctionArn.of(mapping.function()).toArn().toString());
+        };
     }
 
     private static QueueKey sqsQueue(List<EventSource> sources, String name) {
@@ -105,7 +111,10 @@ class TriggersController {
      */
     @DeleteMapping("/triggers/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    CompletableFuture<Void> removeTrigger(TestAccounts accounts, @PathVariable String id) {
-        return triggers.detach(id);
+    Callable<Void> removeTrigger(TestAccounts accounts, @PathVariable String id) {
+        return () -> {
+            triggers.detach(id);
+            return null;
+        };
     }
 }

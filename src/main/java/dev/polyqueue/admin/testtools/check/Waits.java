@@ -2,20 +2,20 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.testtools.ServerState;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/** Waits for conditions without holding a thread. */
+/** Waits for conditions on the calling thread, which is the request's own. */
 @Component
 @ConditionalOnTestTools
 final class Waits implements ServerState {
@@ -28,41 +28,67 @@ final class Waits implements ServerState {
 
     private static final Duration DATABASE_POLL = Duration.ofMillis(250);
 
-    /**
-     * A wait continues after its client has disconnected, so the connection limit does not bound the number of waits.
-     */
-    static final int MAX_WAITS = 4_000;
-
-    private final Semaphore slots = new Semaphore(MAX_WAITS);
+    private final int maxWaits;
+    private final Semaphore slots;
     private final Set<Wait> active = ConcurrentHashMap.newKeySet();
     private final History history;
-    private final Executor executor;
 
-    Waits(History history, Executor testToolsExecutor) {
+    /**
+     * A wait continues after its client has disconnected, so the connection limit does not bound the number of waits.
+     * They may take four fifths of the pool, which leaves threads for resets and the clock.
+     */
+    Waits(History history, WorkerPool testToolsPool) {
         this.history = history;
-        this.executor = testToolsExecutor;
+        this.maxWaits = testToolsPool.threads() * 4 / 5;
+        this.slots = new Semaphore(maxWaits);
     }
 
     /**
-     * Tests a condition now, after new events in the accounts, every 50 ms and at the deadline, but never concurrently.
+     * Tests a condition now, after new events in the accounts, every 50 ms and at the deadline.
      *
-     * @return whether the condition was met; fails if the condition throws
+     * @return whether the condition was met
      */
-    CompletableFuture<Boolean> until(Set<String> accounts, Duration wait, BooleanSupplier condition) {
-        return new Wait(wait, POLL, () -> CompletableFuture.completedFuture(condition.getAsBoolean())).begin(accounts);
+    boolean until(Set<String> accounts, Duration wait, BooleanSupplier condition) {
+        return until(accounts, Deadline.after(wait), POLL, condition);
     }
 
     /** Like {@link #until}, for a condition that queries the database and is therefore polled less often. */
-    CompletableFuture<Boolean> untilQueried(
-            Set<String> accounts, Duration wait, Supplier<CompletableFuture<Boolean>> condition) {
-        return new Wait(wait, DATABASE_POLL, condition).begin(accounts);
+    boolean untilQueried(Set<String> accounts, Deadline deadline, BooleanSupplier condition) {
+        return until(accounts, deadline, DATABASE_POLL, condition);
+    }
+
+    /** Like {@link #until(Set, Duration, BooleanSupplier)}, at another interval. */
+    boolean until(Set<String> accounts, Deadline deadline, Duration interval, BooleanSupplier condition) {
+        if (!slots.tryAcquire()) {
+            throw InvalidRequestException.refused(429, "TooManyChecks", maxWaits + " checks are waiting already");
+        }
+        Wait wait = new Wait();
+        active.add(wait);
+        Runnable stopListening = history.listen(accounts, wait.wakeups::release);
+        try {
+            while (true) {
+                boolean isLast = deadline.hasPassed();
+                boolean met = condition.getAsBoolean();
+                if (met || isLast) {
+                    wait.failIfAborted();
+                    return met;
+                }
+                wait.pause(Math.min(deadline.remainingNanos(), interval.toNanos()));
+            }
+        } finally {
+            stopListening.run();
+            active.remove(wait);
+            slots.release();
+        }
     }
 
     /** Fails all waits, because one that went on could move the clock of the next test run. */
     @Override
     public void clear() {
-        active.forEach(wait -> wait.result.completeExceptionally(
-                InvalidRequestException.conflict("The test run that began this check has ended")));
+        for (Wait wait : active) {
+            wait.aborted = true;
+            wait.wakeups.release();
+        }
     }
 
     @Override
@@ -70,60 +96,27 @@ final class Waits implements ServerState {
         return !active.isEmpty();
     }
 
-    private final class Wait {
+    private static final class Wait {
 
-        private final long deadline;
-        private final Duration poll;
-        private final Supplier<CompletableFuture<Boolean>> condition;
-        private final CompletableFuture<Boolean> result = new CompletableFuture<>();
+        /** Has a permit if an event has arrived since the last pause. */
+        private final Semaphore wakeups = new Semaphore(0);
 
-        /** Completed when an event has arrived since the condition was last tested. */
-        private volatile CompletableFuture<Boolean> newEvents = new CompletableFuture<>();
+        private volatile boolean aborted;
 
-        Wait(Duration wait, Duration poll, Supplier<CompletableFuture<Boolean>> condition) {
-            this.deadline = System.nanoTime() + wait.toNanos();
-            this.poll = poll;
-            this.condition = condition;
-        }
-
-        CompletableFuture<Boolean> begin(Set<String> accounts) {
-            if (!slots.tryAcquire()) {
-                return CompletableFuture.failedFuture(InvalidRequestException.refused(
-                        429, "TooManyChecks", MAX_WAITS + " checks are waiting already"));
+        void pause(long nanos) {
+            try {
+                if (wakeups.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
+                    wakeups.drainPermits();
+                }
+            } catch (InterruptedException interrupted) {
+                throw Futures.stopping();
             }
-            active.add(this);
-            Runnable stopListening = history.listen(accounts, () -> newEvents.complete(true));
-            test(CompletableFuture.completedFuture(false));
-            return result.whenCompleteAsync(
-                    (met, failure) -> {
-                        stopListening.run();
-                        active.remove(this);
-                        slots.release();
-                    },
-                    executor);
+            failIfAborted();
         }
 
-        private void test(CompletableFuture<Boolean> due) {
-            due.thenComposeAsync(
-                            woken -> {
-                                newEvents = new CompletableFuture<>();
-                                boolean isLast = deadline - System.nanoTime() <= 0;
-                                return condition.get().thenAccept(met -> finishOrRetry(met, isLast));
-                            },
-                            executor)
-                    .whenComplete((tested, failure) -> {
-                        if (failure != null) {
-                            result.completeExceptionally(failure);
-                        }
-                    });
-        }
-
-        private void finishOrRetry(boolean met, boolean wasLast) {
-            if (met || wasLast) {
-                result.complete(met);
-            } else if (!result.isDone()) {
-                long pause = Math.min(deadline - System.nanoTime(), poll.toNanos());
-                test(newEvents.completeOnTimeout(false, pause, TimeUnit.NANOSECONDS));
+        void failIfAborted() {
+            if (aborted) {
+                throw InvalidRequestException.conflict("The test run that began this check has ended");
             }
         }
     }

@@ -48,7 +48,7 @@ public final class Faults implements FaultInjector, MappingObserver, AccountStat
 
     /** The fault that hit each receive's messages, keyed by the identity of the first message. */
     private final Cache<Delivery, Fault> byDelivery =
-            Caffeine.newBuilder().weakKeys().build();
+            Caffeine.newBuilder().executor(Runnable::run).weakKeys().build();
 
     /** Copied on write, so that requests need no lock. Usually empty. */
     private volatile List<Fault> all = List.of();

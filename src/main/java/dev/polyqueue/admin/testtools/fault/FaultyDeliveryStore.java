@@ -129,10 +129,9 @@ final class FaultyDeliveryStore implements DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return store.count(queue, consumerGroup, channel)
-                .thenApply(counts ->
-                        duplicates.isEmpty() ? counts : duplicates.addTo(counts, consumerGroup.id(), channel));
+    public MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        MessageCounts counts = store.count(queue, consumerGroup, channel);
+        return duplicates.isEmpty() ? counts : duplicates.addTo(counts, consumerGroup.id(), channel);
     }
 
     @Override
@@ -168,10 +167,9 @@ final class FaultyDeliveryStore implements DeliveryStore {
      * holds back. A reset waits for this count to reach zero.
      */
     @Override
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
-        return store.countInFlight(queue, consumerGroup).thenApply(stored -> {
-            long heldBack = late.count(consumerGroup.id(), clocks.now(queue.account()));
-            return Math.max(0, stored + duplicates.countInFlight(consumerGroup.id()) - heldBack);
-        });
+    public long countInFlight(Queue queue, ConsumerGroup consumerGroup) {
+        long stored = store.countInFlight(queue, consumerGroup);
+        long heldBack = late.count(consumerGroup.id(), clocks.now(queue.account()));
+        return Math.max(0, stored + duplicates.countInFlight(consumerGroup.id()) - heldBack);
     }
 }

@@ -55,8 +55,11 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     /** The queues used since the server started, by ID. */
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
     /** Why a mapping is about to delete a message without an invocation, by the identity of the receipt that it will use. */
-    private final Map<Receipt, String> dropReasons =
-            Caffeine.newBuilder().weakKeys().<Receipt, String>build().asMap();
+    private final Map<Receipt, String> dropReasons = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .weakKeys()
+            .<Receipt, String>build()
+            .asMap();
 
     EventRecorder(History history, Clocks clocks) {
         this.history = history;

@@ -40,6 +40,7 @@ public final class PollHistory implements MessageObserver, AccountState {
 
     private static Set<Group> boundedSet() {
         return Collections.newSetFromMap(Caffeine.newBuilder()
+                .executor(Runnable::run)
                 .maximumSize(MAX_GROUPS)
                 .<Group, Boolean>build()
                 .asMap());

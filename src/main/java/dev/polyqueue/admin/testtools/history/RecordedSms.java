@@ -16,8 +16,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.springframework.stereotype.Component;
 
 /** Keeps text messages as {@code pushed} events in the {@link History}. */
@@ -34,7 +32,6 @@ final class RecordedSms implements SmsOutbox {
 
     private final History history;
     private final Clocks clocks;
-    private final Executor executor;
 
     /** The number of the latest cleared event, for each phone number. */
     private final Cache<Selection, Long> cleared = Caffeine.newBuilder()
@@ -42,10 +39,9 @@ final class RecordedSms implements SmsOutbox {
             .executor(Runnable::run)
             .build();
 
-    RecordedSms(History history, Clocks clocks, Executor testToolsExecutor) {
+    RecordedSms(History history, Clocks clocks) {
         this.history = history;
         this.clocks = clocks;
-        this.executor = testToolsExecutor;
     }
 
     @Override
@@ -66,16 +62,13 @@ final class RecordedSms implements SmsOutbox {
     }
 
     @Override
-    public CompletableFuture<List<Sms>> list(Selection selection) {
-        return CompletableFuture.supplyAsync(() -> latest(events(selection)), executor);
+    public List<Sms> list(Selection selection) {
+        return latest(events(selection));
     }
 
     @Override
-    public CompletableFuture<Void> clear(Selection selection) {
-        return CompletableFuture.runAsync(
-                () -> events(selection)
-                        .forEach(event -> cleared.asMap().merge(keyOf(event), event.number(), Math::max)),
-                executor);
+    public void clear(Selection selection) {
+        events(selection).forEach(event -> cleared.asMap().merge(keyOf(event), event.number(), Math::max));
     }
 
     private List<MessageEvent> events(Selection selection) {

@@ -1,16 +1,16 @@
 package dev.polyqueue.admin.testtools.trigger;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.mapping.MappingService;
 import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.push.HttpAddress;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.springframework.stereotype.Component;
 
 /** Attaches and removes the mappings whose function is a handler in a test. */
@@ -21,35 +21,29 @@ public final class AttachedTriggers {
     private final MappingService mappings;
     private final Invoker invoker;
     private final Pollers pollers;
-    private final Executor executor;
+    private final DatabaseBulkhead database;
 
-    /** @param accountExecutor runs the blocking database calls */
-    AttachedTriggers(MappingService mappings, Invoker invoker, Pollers pollers, Executor accountExecutor) {
+    AttachedTriggers(MappingService mappings, Invoker invoker, Pollers pollers, DatabaseBulkhead database) {
         this.mappings = mappings;
         this.invoker = invoker;
         this.pollers = pollers;
-        this.executor = accountExecutor;
+        this.database = database;
     }
 
     /**
      * Maps a queue to a handler, once its endpoint has answered a dry run. Fails with {@link InvalidRequestException}
      * if it has not, and with Lambda's error for an invalid member.
      */
-    public CompletableFuture<EventSourceMapping> attach(QueueKey queue, TriggerRequest request) {
+    public EventSourceMapping attach(QueueKey queue, TriggerRequest request) {
         String endpoint = request.endpoint();
         if (!Endpoints.isValid(endpoint) || !endpoint.endsWith(Endpoints.INVOCATIONS)) {
             throw new InvalidRequestException("endpoint must be an HTTP or HTTPS URL whose path ends in "
                     + Endpoints.INVOCATIONS + ", without a query");
         }
-        return invoker.dryRun(endpoint)
-                .thenApplyAsync(
-                        failure -> {
-                            if (failure.isPresent()) {
-                                throw notReached(endpoint, failure.get());
-                            }
-                            return mappings.attach(queue, endpoint, request.concurrency(), request.members());
-                        },
-                        executor);
+        Futures.await(invoker.dryRun(endpoint)).ifPresent(reason -> {
+            throw notReached(endpoint, reason);
+        });
+        return database.call(() -> mappings.attach(queue, endpoint, request.concurrency(), request.members()));
     }
 
     private static InvalidRequestException notReached(String endpoint, String reason) {
@@ -61,12 +55,10 @@ public final class AttachedTriggers {
                         + HttpAddress.withoutPassword(endpoint) + " has failed: " + reason);
     }
 
-    /** Removes a trigger, and completes when it holds no message but those of running invocations. Ignores other IDs. */
-    public CompletableFuture<Void> detach(String id) {
-        return CompletableFuture.supplyAsync(() -> mappings.detach(id), executor)
-                .thenCompose(detached -> detached.isEmpty()
-                        ? CompletableFuture.completedFuture(null)
-                        : CompletableFuture.allOf(
-                                pollers.awaitStopped(detached.get().queue().account())));
+    /** Removes a trigger, and returns when it holds no message but those of running invocations. Ignores other IDs. */
+    public void detach(String id) {
+        database.call(() -> mappings.detach(id))
+                .ifPresent(detached ->
+                        Futures.await(pollers.awaitStopped(detached.queue().account())));
     }
 }

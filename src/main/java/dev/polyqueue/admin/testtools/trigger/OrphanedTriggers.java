@@ -1,21 +1,21 @@
 package dev.polyqueue.admin.testtools.trigger;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.api.aws.lambda.Endpoints;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
 import dev.polyqueue.api.aws.lambda.mapping.MappingService;
 import dev.polyqueue.api.aws.lambda.poll.MappingObserver;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.platform.AccountWarnings;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.springframework.stereotype.Component;
 
 /**
@@ -33,43 +33,43 @@ final class OrphanedTriggers implements MappingObserver {
     private final Endpoints endpoints;
     private final Invoker invoker;
     private final AccountWarnings warnings;
-    private final Executor executor;
-    private final Executor afterGrace;
+    private final DatabaseBulkhead database;
+    private final WorkerPool pool;
     private final Set<UUID> suspects = ConcurrentHashMap.newKeySet();
 
-    /** @param accountExecutor runs the blocking database calls */
     OrphanedTriggers(
             MappingService mappings,
             Endpoints endpoints,
             Invoker invoker,
             AccountWarnings warnings,
-            Executor accountExecutor) {
+            DatabaseBulkhead database,
+            WorkerPool testToolsPool) {
         this.mappings = mappings;
         this.endpoints = endpoints;
         this.invoker = invoker;
         this.warnings = warnings;
-        this.executor = accountExecutor;
-        this.afterGrace = CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS, accountExecutor);
+        this.database = database;
+        this.pool = testToolsPool;
     }
 
     /** If the removal fails, the mapping's next attempt starts another. */
     @Override
     public void invoked(EventSourceMapping mapping, Outcome.Kind outcome, String reason, int messages) {
         if (!outcome.hasReachedFunction() && mapping.attached() && suspects.add(mapping.id())) {
-            var unused = CompletableFuture.supplyAsync(() -> dryRun(mapping), afterGrace)
-                    .thenCompose(failure -> failure)
-                    .thenAcceptAsync(failure -> failure.ifPresent(why -> remove(mapping, why)), executor)
+            var unused = pool.run(() -> removeIfGone(mapping))
                     .whenComplete((done, failure) -> suspects.remove(mapping.id()));
         }
     }
 
-    /** A function that is gone has the default endpoint, which must get no dry run: it might run a function. */
-    private CompletableFuture<Optional<String>> dryRun(EventSourceMapping mapping) {
-        return endpoints
-                .find(mapping.function())
-                .filter(endpoint -> mappings.find(mapping.id().toString()).isPresent())
-                .map(endpoint -> invoker.dryRun(endpoint.url().toString()))
-                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    private void removeIfGone(EventSourceMapping mapping) {
+        Deadline.after(GRACE).await();
+        // A function that is gone has the default endpoint, which must get no dry run: it might run a function.
+        database.call(() -> endpoints
+                        .find(mapping.function())
+                        .filter(endpoint ->
+                                mappings.find(mapping.id().toString()).isPresent()))
+                .flatMap(endpoint -> Futures.await(invoker.dryRun(endpoint.url().toString())))
+                .ifPresent(why -> database.run(() -> remove(mapping, why)));
     }
 
     private void remove(EventSourceMapping mapping, String why) {

@@ -15,8 +15,10 @@ public final class SigningSecret {
     private static final int MAX_DERIVED = 64;
 
     private final SecretKeySpec secret;
-    private final LoadingCache<String, SecretKeySpec> derived =
-            Caffeine.newBuilder().maximumSize(MAX_DERIVED).build(this::derive);
+    private final LoadingCache<String, SecretKeySpec> derived = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumSize(MAX_DERIVED)
+            .build(this::derive);
 
     public SigningSecret(String secret) {
         this.secret = new SecretKeySpec(("AWS4" + secret).getBytes(StandardCharsets.UTF_8), HMAC);

@@ -25,6 +25,7 @@ public final class ResourcePolicy {
 
     private static final int MAX_CACHED_CHARS = 4_000_000;
     private static final LoadingCache<String, ResourcePolicy> CACHE = Caffeine.newBuilder()
+            .executor(Runnable::run)
             .maximumWeight(MAX_CACHED_CHARS)
             .<String, ResourcePolicy>weigher((json, policy) -> json.length())
             .build(json -> new ResourcePolicy(Json.read(json)));

@@ -14,6 +14,7 @@ import dev.polyqueue.engine.queue.Queue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -105,8 +106,8 @@ class JsonMessageController {
      * the response is 404.
      */
     @GetMapping(params = "peekonly=true")
-    CompletableFuture<JsonPeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
-        return messages.peek(queue, 1).thenApply(peeked -> JsonPeekedMessage.of(peeked.get(0)));
+    Callable<JsonPeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
+        return () -> JsonPeekedMessage.of(messages.peek(queue, 1).get(0));
     }
 
     /**
@@ -115,10 +116,10 @@ class JsonMessageController {
      * @param numOfMessages the maximum number of messages
      */
     @GetMapping(params = {"peekonly=true", "numOfMessages"})
-    CompletableFuture<JsonBatchPeekResponse> batchPeekMessage(
+    Callable<JsonBatchPeekResponse> batchPeekMessage(
             @PathVariable("queueName") Queue queue,
             @RequestParam @Range(min = 1, max = Limits.MAX_BATCH_ENTRIES) Integer numOfMessages) {
-        return messages.peek(queue, numOfMessages).thenApply(JsonBatchPeekResponse::of);
+        return () -> JsonBatchPeekResponse.of(messages.peek(queue, numOfMessages));
     }
 
     /**

@@ -6,7 +6,7 @@ import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
 /** The actions on queues (contract section 4). */
@@ -44,8 +44,8 @@ class QueueManagementController {
 
     /** Get a queue. The three message counts are exact. */
     @RequestMapping("/GetQueueAttributes")
-    CompletableFuture<QueueData> getQueueAttributes(MnsCaller caller, @Valid QueueRequest request) {
-        return queues.get(caller, request.queueName());
+    Callable<QueueData> getQueueAttributes(MnsCaller caller, @Valid QueueRequest request) {
+        return () -> queues.get(caller, request.queueName());
     }
 
     /** Delete a queue and its messages. Succeeds even if it does not exist. */
@@ -57,8 +57,7 @@ class QueueManagementController {
 
     /** List queues. They are sorted by name. */
     @RequestMapping("/ListQueue")
-    CompletableFuture<Page<QueueData>> listQueue(
-            MnsCaller caller, @Valid ListQueueRequest request, @Valid PageRequest page) {
-        return queues.list(caller, request, page);
+    Callable<Page<QueueData>> listQueue(MnsCaller caller, @Valid ListQueueRequest request, @Valid PageRequest page) {
+        return () -> queues.list(caller, request, page);
     }
 }

@@ -9,9 +9,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
@@ -44,7 +42,7 @@ class QueueManagementService {
                 caller.queueKey(name), settings.attributes(), policy == null ? null : policy.forQueue(caller));
     }
 
-    CompletableFuture<QueueData> get(MnsCaller caller, String name) {
+    QueueData get(MnsCaller caller, String name) {
         return data(caller, queues.find(caller.queueKey(name)).orElseThrow(MnsErrors::noQueue));
     }
 
@@ -52,7 +50,7 @@ class QueueManagementService {
         rules.delete(caller.queueKey(name));
     }
 
-    CompletableFuture<Page<QueueData>> list(MnsCaller caller, ListQueueRequest request, PageRequest wanted) {
+    Page<QueueData> list(MnsCaller caller, ListQueueRequest request, PageRequest wanted) {
         Account account = caller.account();
         String prefix = Objects.requireNonNullElse(request.queueName(), "");
         String typeName = request.queueType();
@@ -65,14 +63,11 @@ class QueueManagementService {
         Page<Queue> page = wanted.select(all.filter(queue -> type == null || QueueType.of(queue) == type)
                 .filter(queue ->
                         TagParameter.matchAll(request.tag(), queue.definition().tags())));
-        List<CompletableFuture<QueueData>> entries =
-                page.pageData().stream().map(queue -> data(caller, queue)).toList();
-        return CompletableFuture.allOf(entries.toArray(CompletableFuture[]::new))
-                .thenApply(done -> page.withData(
-                        entries.stream().map(CompletableFuture::join).toList()));
+        return page.withData(
+                page.pageData().stream().map(queue -> data(caller, queue)).toList());
     }
 
-    private CompletableFuture<QueueData> data(MnsCaller caller, Queue queue) {
-        return rules.getAttributes(queue).thenApply(meta -> QueueData.of(caller, queue, meta));
+    private QueueData data(MnsCaller caller, Queue queue) {
+        return QueueData.of(caller, queue, rules.getAttributes(queue));
     }
 }

@@ -6,7 +6,7 @@ import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
 /** The actions on topics (contract section 4). */
@@ -42,8 +42,8 @@ class TopicManagementController {
 
     /** Get a topic. */
     @RequestMapping("/GetTopicAttributes")
-    CompletableFuture<TopicData> getTopicAttributes(MnsCaller caller, @Valid TopicRequest request) {
-        return topics.get(caller, request.topicName());
+    Callable<TopicData> getTopicAttributes(MnsCaller caller, @Valid TopicRequest request) {
+        return () -> topics.get(caller, request.topicName());
     }
 
     /** Delete a topic and its subscriptions. Succeeds even if it does not exist. */
@@ -55,8 +55,7 @@ class TopicManagementController {
 
     /** List topics. They are sorted by name. */
     @RequestMapping("/ListTopic")
-    CompletableFuture<Page<TopicData>> listTopic(
-            MnsCaller caller, @Valid ListTopicRequest request, @Valid PageRequest page) {
-        return topics.list(caller, request, page);
+    Callable<Page<TopicData>> listTopic(MnsCaller caller, @Valid ListTopicRequest request, @Valid PageRequest page) {
+        return () -> topics.list(caller, request, page);
     }
 }

@@ -12,8 +12,8 @@ import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
@@ -46,21 +46,21 @@ class TopicManagementService {
         return topics.find(caller.topicKey(name)).orElseThrow(MnsErrors::noTopic);
     }
 
-    CompletableFuture<TopicData> get(MnsCaller caller, String name) {
-        return data(caller, List.of(find(caller, name))).thenApply(data -> data.get(0));
+    TopicData get(MnsCaller caller, String name) {
+        return data(caller, List.of(find(caller, name))).get(0);
     }
 
     void delete(MnsCaller caller, String name) {
         rules.delete(caller.topicKey(name));
     }
 
-    CompletableFuture<Page<TopicData>> list(MnsCaller caller, ListTopicRequest request, PageRequest wanted) {
+    Page<TopicData> list(MnsCaller caller, ListTopicRequest request, PageRequest wanted) {
         Stream<Topic> all = request.topicType() == TopicType.FIFO
                 ? Stream.empty()
                 : all(caller, Objects.requireNonNullElse(request.topicName(), ""));
         Page<Topic> page = wanted.select(all.filter(
                 topic -> TagParameter.matchAll(request.tag(), topic.definition().tags())));
-        return data(caller, page.pageData()).thenApply(page::withData);
+        return page.withData(data(caller, page.pageData()));
     }
 
     /** The topics that the caller may use, sorted by name. */
@@ -73,10 +73,10 @@ class TopicManagementService {
                 topic -> topic.key().name());
     }
 
-    private CompletableFuture<List<TopicData>> data(MnsCaller caller, List<Topic> found) {
-        return topics.messageCounts(found)
-                .thenApply(counts -> found.stream()
-                        .map(topic -> TopicData.of(caller, topic, counts.getOrDefault(topic.id(), 0L)))
-                        .toList());
+    private List<TopicData> data(MnsCaller caller, List<Topic> found) {
+        Map<Long, Long> counts = topics.messageCounts(found);
+        return found.stream()
+                .map(topic -> TopicData.of(caller, topic, counts.getOrDefault(topic.id(), 0L)))
+                .toList();
     }
 }

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.Queue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.hibernate.validator.constraints.Range;
@@ -99,8 +100,8 @@ class MnsMessageController {
      * the response is 404.
      */
     @GetMapping(params = "peekonly=true")
-    CompletableFuture<PeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
-        return messages.peek(queue, 1).thenApply(peeked -> peeked.get(0));
+    Callable<PeekedMessage> peekMessage(@PathVariable("queueName") Queue queue) {
+        return () -> messages.peek(queue, 1).get(0);
     }
 
     /**
@@ -109,10 +110,10 @@ class MnsMessageController {
      * @param numOfMessages the maximum number of messages
      */
     @GetMapping(params = {"peekonly=true", "numOfMessages"})
-    CompletableFuture<BatchPeekMessageResponse> batchPeekMessage(
+    Callable<BatchPeekMessageResponse> batchPeekMessage(
             @PathVariable("queueName") Queue queue,
             @RequestParam @Range(min = 1, max = Limits.MAX_BATCH_ENTRIES) Integer numOfMessages) {
-        return messages.peek(queue, numOfMessages).thenApply(BatchPeekMessageResponse::new);
+        return () -> new BatchPeekMessageResponse(messages.peek(queue, numOfMessages));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
@@ -181,15 +182,15 @@ public class MnsMessageService {
     }
 
     /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */
-    public CompletableFuture<List<PeekedMessage>> peek(Queue queue, int limit) {
-        return messages.deadLetterExhausted(queue, queue.primary())
-                .thenCompose(moved -> queries.peek(queue, queue.primary(), limit))
-                .thenApply(found -> {
-                    if (found.isEmpty()) {
-                        throw MnsErrors.noMessage();
-                    }
-                    return found.stream().map(PeekedMessage::of).toList();
-                });
+    public List<PeekedMessage> peek(Queue queue, int limit) {
+        Futures.await(messages.deadLetterExhausted(queue, queue.primary()));
+        List<PeekedMessage> found = queries.peek(queue, queue.primary(), limit).stream()
+                .map(PeekedMessage::of)
+                .toList();
+        if (found.isEmpty()) {
+            throw MnsErrors.noMessage();
+        }
+        return found;
     }
 
     public CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(

@@ -9,7 +9,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -57,8 +57,8 @@ class MnsQueueController {
 
     /** Get a queue. The three message counts are exact. */
     @GetMapping("/{queueName}")
-    CompletableFuture<QueueMeta> getQueueAttributes(@PathVariable("queueName") Queue queue) {
-        return queues.getAttributes(queue);
+    Callable<QueueMeta> getQueueAttributes(@PathVariable("queueName") Queue queue) {
+        return () -> queues.getAttributes(queue);
     }
 
     /** Delete a queue and its messages. Succeeds even if it does not exist. */
@@ -77,13 +77,13 @@ class MnsQueueController {
      * @param withMeta {@code true} to return the attributes in addition to the URL and the name
      */
     @GetMapping
-    CompletableFuture<ListQueueResponse> listQueue(
+    Callable<ListQueueResponse> listQueue(
             MnsCaller caller,
             @RequestHeader(name = "x-mns-prefix", defaultValue = "") String prefix,
             @RequestHeader(name = "x-mns-marker", defaultValue = "") String marker,
             @RequestHeader(name = "x-mns-ret-number", defaultValue = "1000") @Range(min = 1, max = Limits.MAX_PAGE_SIZE)
                     Integer retNumber,
             @RequestHeader(name = "x-mns-with-meta", defaultValue = "false") String withMeta) {
-        return queues.list(caller, Listing.of(prefix, marker, retNumber, withMeta));
+        return () -> queues.list(caller, Listing.of(prefix, marker, retNumber, withMeta));
     }
 }

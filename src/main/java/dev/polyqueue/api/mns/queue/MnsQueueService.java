@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -117,7 +116,7 @@ public class MnsQueueService {
         return queues.find(key).isPresent();
     }
 
-    public CompletableFuture<QueueMeta> getAttributes(Queue queue) {
+    public QueueMeta getAttributes(Queue queue) {
         return meta(queue, null);
     }
 
@@ -126,7 +125,7 @@ public class MnsQueueService {
     }
 
     /** Lists the queues that the caller may use. */
-    CompletableFuture<ListQueueResponse> list(MnsCaller caller, Listing listing) {
+    ListQueueResponse list(MnsCaller caller, Listing listing) {
         Account account = caller.account();
         List<Queue> found = caller.rights()
                 .select(
@@ -135,24 +134,16 @@ public class MnsQueueService {
                         (after, limit) -> queues.list(new QueueListing(
                                 Provider.ALIBABA, account.id(), account.region(), listing.prefix(), after, limit)),
                         MnsQueueService::name);
-        List<CompletableFuture<? extends ListedQueue>> entries = new ArrayList<>();
+        List<ListedQueue> entries = new ArrayList<>();
         for (Queue queue : listing.page(found)) {
             String url = caller.queueUrl(name(queue));
-            entries.add(
-                    listing.withMeta()
-                            ? meta(queue, url)
-                            : CompletableFuture.completedFuture(new QueueSummary(url, name(queue))));
+            entries.add(listing.withMeta() ? meta(queue, url) : new QueueSummary(url, name(queue)));
         }
-        return CompletableFuture.allOf(entries.toArray(CompletableFuture[]::new))
-                .thenApply(done -> new ListQueueResponse(
-                        entries.stream()
-                                .<ListedQueue>map(CompletableFuture::join)
-                                .toList(),
-                        listing.nextMarker(found, MnsQueueService::name)));
+        return new ListQueueResponse(entries, listing.nextMarker(found, MnsQueueService::name));
     }
 
-    private CompletableFuture<QueueMeta> meta(Queue queue, @Nullable String url) {
-        return messages.counts(queue, queue.primary()).thenApply(counts -> QueueMeta.of(url, queue, counts));
+    private QueueMeta meta(Queue queue, @Nullable String url) {
+        return QueueMeta.of(url, queue, messages.counts(queue, queue.primary()));
     }
 
     private static String name(Queue queue) {

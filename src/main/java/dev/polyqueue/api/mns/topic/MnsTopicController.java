@@ -9,6 +9,7 @@ import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +59,8 @@ class MnsTopicController {
 
     /** Get a topic. */
     @GetMapping("/{topicName}")
-    CompletableFuture<TopicMeta> getTopicAttributes(@PathVariable("topicName") TopicKey key) {
-        return topics.getAttributes(key);
+    Callable<TopicMeta> getTopicAttributes(@PathVariable("topicName") TopicKey key) {
+        return () -> topics.getAttributes(key);
     }
 
     /** Delete a topic and its subscriptions. Succeeds even if it does not exist. */
@@ -78,14 +79,14 @@ class MnsTopicController {
      * @param withMeta {@code true} to return the attributes in addition to the URL and the name
      */
     @GetMapping
-    CompletableFuture<ListTopicResponse> listTopic(
+    Callable<ListTopicResponse> listTopic(
             MnsCaller caller,
             @RequestHeader(name = "x-mns-prefix", defaultValue = "") String prefix,
             @RequestHeader(name = "x-mns-marker", defaultValue = "") String marker,
             @RequestHeader(name = "x-mns-ret-number", defaultValue = "1000") @Range(min = 1, max = Limits.MAX_PAGE_SIZE)
                     Integer retNumber,
             @RequestHeader(name = "x-mns-with-meta", defaultValue = "false") String withMeta) {
-        return topics.list(caller, Listing.of(prefix, marker, retNumber, withMeta));
+        return () -> topics.list(caller, Listing.of(prefix, marker, retNumber, withMeta));
     }
 
     /**

@@ -71,10 +71,9 @@ public class MnsTopicService {
         }
     }
 
-    CompletableFuture<TopicMeta> getAttributes(TopicKey key) {
+    TopicMeta getAttributes(TopicKey key) {
         Topic topic = topics.find(key).orElseThrow(MnsErrors::noTopic);
-        return topics.messageCounts(List.of(topic))
-                .thenApply(counts -> TopicMeta.of(null, topic, counts.getOrDefault(topic.id(), 0L)));
+        return TopicMeta.of(null, topic, topics.messageCounts(List.of(topic)).getOrDefault(topic.id(), 0L));
     }
 
     public void delete(TopicKey key) {
@@ -82,7 +81,7 @@ public class MnsTopicService {
     }
 
     /** Lists the topics that the caller may use. */
-    CompletableFuture<ListTopicResponse> list(MnsCaller caller, Listing listing) {
+    ListTopicResponse list(MnsCaller caller, Listing listing) {
         Account account = caller.account();
         List<Topic> found = caller.rights()
                 .select(
@@ -92,17 +91,16 @@ public class MnsTopicService {
                                 Provider.ALIBABA, account.id(), account.region(), listing.prefix(), after, limit)),
                         MnsTopicService::name);
         List<Topic> page = listing.page(found);
-        return topics.messageCounts(listing.withMeta() ? page : List.of()).thenApply(counts -> {
-            List<ListedTopic> entries = new ArrayList<>();
-            for (Topic topic : page) {
-                String url = caller.topicUrl(name(topic));
-                entries.add(
-                        listing.withMeta()
-                                ? TopicMeta.of(url, topic, counts.getOrDefault(topic.id(), 0L))
-                                : new TopicSummary(url, name(topic)));
-            }
-            return new ListTopicResponse(entries, listing.nextMarker(found, MnsTopicService::name));
-        });
+        Map<Long, Long> counts = listing.withMeta() ? topics.messageCounts(page) : Map.of();
+        List<ListedTopic> entries = new ArrayList<>();
+        for (Topic topic : page) {
+            String url = caller.topicUrl(name(topic));
+            entries.add(
+                    listing.withMeta()
+                            ? TopicMeta.of(url, topic, counts.getOrDefault(topic.id(), 0L))
+                            : new TopicSummary(url, name(topic)));
+        }
+        return new ListTopicResponse(entries, listing.nextMarker(found, MnsTopicService::name));
     }
 
     /** @param origin the server's URL, for the links in pushed messages */

@@ -8,6 +8,7 @@ import dev.polyqueue.api.oci.validation.ChannelId;
 import dev.polyqueue.engine.queue.Api;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -113,24 +114,24 @@ class OciMessageController {
 
     /** Gets the number and size of the messages of a consumer group. */
     @GetMapping("/stats") // contract section 3.6
-    CompletableFuture<QueueStats> getStats(
+    Callable<QueueStats> getStats(
             @PathVariable String queueId,
             @RequestParam(required = false) @ChannelId @Nullable String channelId,
             @RequestParam(required = false) @Nullable String consumerGroupId,
             OciCaller caller) {
-        return stats.stats(queueId, consumerGroupId, channelId, caller);
+        return () -> stats.stats(queueId, consumerGroupId, channelId, caller);
     }
 
     /** Lists the channels that have messages. Sorted by ID. */
     @GetMapping("/channels") // contract section 3.4
-    CompletableFuture<ResponseEntity<ChannelCollection>> listChannels(
+    Callable<ResponseEntity<ChannelCollection>> listChannels(
             @PathVariable String queueId,
             @RequestParam(defaultValue = Page.DEFAULT_LIMIT) @Range(min = 1, max = Page.MAX_LIMIT) int limit,
             @RequestParam(required = false) @Nullable String page,
             @RequestParam(required = false) @ChannelId @Nullable String channelFilter,
             @RequestParam(required = false) @Nullable String consumerGroupId,
             OciCaller caller) {
-        return stats.channels(queueId, consumerGroupId, channelFilter, limit, page, caller)
-                .thenApply(channels -> channels.toResponse(ChannelCollection::new));
+        return () -> stats.channels(queueId, consumerGroupId, channelFilter, limit, page, caller)
+                .toResponse(ChannelCollection::new);
     }
 }

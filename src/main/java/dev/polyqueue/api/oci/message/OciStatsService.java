@@ -5,14 +5,16 @@ import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -35,29 +37,27 @@ class OciStatsService {
         this.queries = queries;
     }
 
-    CompletableFuture<QueueStats> stats(
-            String queueId, @Nullable String consumerGroupId, @Nullable String channelId, OciCaller caller) {
+    QueueStats stats(String queueId, @Nullable String consumerGroupId, @Nullable String channelId, OciCaller caller) {
         OciConsumerGroup source = directory.openConsumerGroup(queueId, consumerGroupId, caller);
         Queue queue = source.engineQueue();
         ConsumerGroup consumerGroup = source.engineConsumerGroup();
         Channel channel = channelId == null ? null : Channel.named(channelId);
-        return messages.deadLetterExhausted(queue, consumerGroup)
-                .thenCompose(moved -> count(queue, consumerGroup, channel))
-                .thenCompose(stats -> queue.deadLetterGroup(consumerGroup)
-                        .map(deadLetters -> count(queue, deadLetters, channel))
-                        .orElseGet(() -> CompletableFuture.completedFuture(Stats.NONE))
-                        .thenApply(dlq -> new QueueStats(stats, dlq, channelId, consumerGroupId)));
+        Futures.await(messages.deadLetterExhausted(queue, consumerGroup));
+        Stats stats = count(queue, consumerGroup, channel);
+        Stats dlq = queue.deadLetterGroup(consumerGroup)
+                .map(deadLetters -> count(queue, deadLetters, channel))
+                .orElse(Stats.NONE);
+        return new QueueStats(stats, dlq, channelId, consumerGroupId);
     }
 
-    private CompletableFuture<Stats> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return messages.counts(queue, consumerGroup, channel)
-                .thenCombine(
-                        queries.size(queue, consumerGroup, channel),
-                        (counts, size) -> new Stats(counts.visible() + counts.delayed(), counts.inFlight(), size));
+    private Stats count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        MessageCounts counts = messages.counts(queue, consumerGroup, channel);
+        return new Stats(
+                counts.visible() + counts.delayed(), counts.inFlight(), queries.size(queue, consumerGroup, channel));
     }
 
     /** Lists the channels that contain messages, sorted by the bytes of their IDs. */
-    CompletableFuture<Page<String>> channels(
+    Page<String> channels(
             String queueId,
             @Nullable String consumerGroupId,
             @Nullable String channelFilter,
@@ -66,13 +66,12 @@ class OciStatsService {
             OciCaller caller) {
         String after = page == null ? null : lastChannel(page);
         OciConsumerGroup source = directory.openConsumerGroup(queueId, consumerGroupId, caller);
-        return messages.deadLetterExhausted(source.engineQueue(), source.engineConsumerGroup())
-                .thenCompose(moved -> queries.channels(source.engineQueue(), source.engineConsumerGroup()))
-                .thenApply(names -> names.stream()
-                        .filter(name -> channelFilter == null || channelFilter.equals(name))
-                        .dropWhile(name -> after != null && compare(name, after) <= 0)
-                        .toList())
-                .thenApply(rest -> Page.of(rest, limit, last -> PageToken.encode(TOKEN_PREFIX + last)));
+        Futures.await(messages.deadLetterExhausted(source.engineQueue(), source.engineConsumerGroup()));
+        List<String> rest = queries.channels(source.engineQueue(), source.engineConsumerGroup()).stream()
+                .filter(name -> channelFilter == null || channelFilter.equals(name))
+                .dropWhile(name -> after != null && compare(name, after) <= 0)
+                .toList();
+        return Page.of(rest, limit, last -> PageToken.encode(TOKEN_PREFIX + last));
     }
 
     private static int compare(String left, String right) {

@@ -9,6 +9,7 @@ import dev.polyqueue.api.oci.resource.Precondition;
 import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.OperationType;
 import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -16,7 +17,6 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.transaction.Transactions;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -70,11 +70,8 @@ class OciPurgeService {
             Queue queue = resources.markBusy(target, work, precondition).engineQueue();
             List<Channel> channels =
                     details.channelIds().stream().map(Channel::named).toList();
-            messages.purge(
-                            queue,
-                            queue.allConsumerGroups().stream().filter(chosen).toList(),
-                            channels)
-                    .join();
+            Futures.await(messages.purge(
+                    queue, queue.allConsumerGroups().stream().filter(chosen).toList(), channels));
         }
         return work.id();
     }
@@ -101,10 +98,8 @@ class OciPurgeService {
 
     /** Moves messages that have reached their delivery limit to the dead letters, as the next receive would. */
     private void moveExhaustedToDeadLetters(Queue queue, Predicate<String> names) {
-        CompletableFuture.allOf(queue.consumerGroups().stream()
-                        .filter(consumerGroup -> names.test(consumerGroup.name()))
-                        .map(consumerGroup -> messages.deadLetterExhausted(queue, consumerGroup))
-                        .toArray(CompletableFuture[]::new))
-                .join();
+        queue.consumerGroups().stream()
+                .filter(consumerGroup -> names.test(consumerGroup.name()))
+                .forEach(consumerGroup -> Futures.await(messages.deadLetterExhausted(queue, consumerGroup)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.OverloadedException;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
@@ -217,12 +218,13 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return moveDueDeadLetters(queue).thenCompose(moved -> queries.count(queue, consumerGroup, channel));
+    public MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        Futures.await(moveDueDeadLetters(queue));
+        return queries.count(queue, consumerGroup, channel);
     }
 
     @Override
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
+    public long countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         return queries.countInFlight(queue, consumerGroup);
     }
 

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.search;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.polyqueue.engine.concurrent.Locks;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -8,13 +9,16 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.time.Pacing;
-import dev.polyqueue.engine.transaction.TransactionExecutor;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * Counts the deliveries of a consumer group and their size. A small consumer group is counted on every request, so that
@@ -36,70 +40,87 @@ class CountCache {
 
     private record Key(int consumerGroupId, @Nullable Channel channel, Scope scope) {}
 
-    /** @param size bytes, -1 if not asked for */
-    private record Count(String account, MessageCounts counts, long size, long validUntil) {
+    /**
+     * @param size bytes, -1 if not asked for
+     * @param startedAt a value of {@link System#nanoTime}, like {@code validUntil}
+     */
+    private record Count(MessageCounts counts, long size, long startedAt, long validUntil) {
         boolean large() {
             return counts.visible() + counts.inFlight() + counts.delayed() > LARGE_GROUP;
         }
     }
 
-    private final MessageQueryRepository repository;
-    private final TransactionExecutor longTransactions;
-    private final Clocks clocks;
-    private final Map<Key, Count> counts = Caffeine.newBuilder()
-            .maximumSize(MAX_COUNTS)
-            .executor(Runnable::run)
-            .<Key, Count>build()
-            .asMap();
-    private final Map<Key, CompletableFuture<Count>> waiting = new ConcurrentHashMap<>();
+    /** The latest count for a key, and the lock that lets only one request count it at a time. */
+    private static final class Counter {
 
-    CountCache(MessageQueryRepository repository, TransactionExecutor longTransactions, Clocks clocks) {
-        this.repository = repository;
-        this.longTransactions = longTransactions;
-        this.clocks = clocks;
-        clocks.onChange(changed -> counts.values().removeIf(count -> changed.test(count.account)));
+        private final String account;
+        private final Lock lock = new ReentrantLock(true);
+        private volatile @Nullable Count latest;
+
+        Counter(String account) {
+            this.account = account;
+        }
     }
 
-    CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL)).thenApply(Count::counts);
+    private final MessageQueryRepository repository;
+    private final Transactions transactions;
+    private final Duration maxWait;
+    private final Clocks clocks;
+    private final Map<Key, Counter> counters = Caffeine.newBuilder()
+            .maximumSize(MAX_COUNTS)
+            .executor(Runnable::run)
+            .<Key, Counter>build()
+            .asMap();
+
+    CountCache(
+            MessageQueryRepository repository,
+            PlatformTransactionManager manager,
+            DatabaseTimeouts timeouts,
+            Clocks clocks) {
+        this.repository = repository;
+        this.transactions = Transactions.forWholeQueue(manager, timeouts);
+        this.maxWait = timeouts.request();
+        this.clocks = clocks;
+        clocks.onChange(changed -> counters.values().removeIf(counter -> changed.test(counter.account)));
+    }
+
+    MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL), true).counts;
     }
 
     /** Never cached: an old count would hide the messages that were received since. */
-    CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
+    long countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         boolean ownBucket = !queue.isFifo() && queue.settings().bucketing() == Bucketing.NONE;
-        return recount(queue, new Key(consumerGroup.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL))
-                .thenApply(count -> count.counts.inFlight());
+        return find(queue, new Key(consumerGroup.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL), false)
+                .counts
+                .inFlight();
     }
 
-    CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL_WITH_SIZE))
-                .thenApply(Count::size);
+    long size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+        return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL_WITH_SIZE), true).size;
     }
 
-    private CompletableFuture<Count> find(Queue queue, Key key) {
-        Count known = counts.get(key);
-        if (known != null && known.large() && System.nanoTime() - known.validUntil < 0) {
-            return CompletableFuture.completedFuture(known);
+    private Count find(Queue queue, Key key, boolean mayBeCached) {
+        long askedAt = System.nanoTime();
+        Predicate<Count> isUsable = count ->
+                count.startedAt - askedAt > 0 || mayBeCached && count.large() && askedAt - count.validUntil < 0;
+        Counter counter = counters.computeIfAbsent(key, missing -> new Counter(queue.account()));
+        Count known = counter.latest;
+        if (known != null && isUsable.test(known)) {
+            return known;
         }
-        return recount(queue, key);
-    }
-
-    private CompletableFuture<Count> recount(Queue queue, Key key) {
-        CompletableFuture<Count> count = waiting.computeIfAbsent(
-                key,
-                missing -> longTransactions.submit(() -> {
-                    waiting.remove(missing); // later requests may follow a change and need a new count
-                    return count(queue, missing);
-                }));
-        return count.whenComplete((done, failure) -> {
-            if (failure != null) {
-                waiting.remove(key, count); // the query may have failed before it began
+        return Locks.holding(counter.lock, maxWait, () -> {
+            Count before = counter.latest;
+            if (before != null && isUsable.test(before)) {
+                return before;
             }
+            Count count = transactions.call(() -> count(queue, key, before));
+            counter.latest = count;
+            return count;
         });
     }
 
-    private Count count(Queue queue, Key key) {
-        @Nullable Count before = counts.get(key);
+    private Count count(Queue queue, Key key, @Nullable Count before) {
         long startedAt = System.nanoTime();
         long now = clocks.now(queue.account());
         long expired = Math.max(1, queue.expiredUntil(now));
@@ -112,8 +133,6 @@ class CountCache {
                 ? repository.size(queue.id(), key.consumerGroupId, key.channel, expired)
                 : -1;
         long validUntil = COUNT_PACING.nextRunAt(startedAt, System.nanoTime());
-        Count count = new Count(queue.account(), counted, size, validUntil);
-        counts.put(key, count);
-        return count;
+        return new Count(counted, size, startedAt, validUntil);
     }
 }

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -15,6 +16,7 @@ import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,10 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Reads and counts messages without changing them. Each call runs a transaction in the background and returns
- * immediately. Dead letters that are due stay where they are; {@link MessageService#deadLetterExhausted} moves them
+ * Reads and counts messages without changing them. Calls block for the database, so requests make them in the read pool. Dead letters that are due stay where they are; {@link MessageService#deadLetterExhausted} moves them
  * first.
  */
 @Service
@@ -35,15 +37,14 @@ public class MessageQueryService {
     /** Browsing returns the first message whatever its size, so it needs room for the largest. */
     private static final long MIN_BROWSE_BYTES = 1 << 20;
 
-    /** The number of browses that can run at once, one on each thread for long transactions. They share the memory. */
-    private static final int BROWSE_SHARES = 3;
-
     private final MessageQueryRepository repository;
     private final CountCache counts;
     private final Distribution distribution;
     private final Shards shards;
     private final TransactionExecutor shortTransactions;
-    private final TransactionExecutor longTransactions;
+    /** The number of browses that can run at once. They share the memory. */
+    private final int browseShares;
+
     private final MemoryBudget memory;
     private final Clocks clocks;
 
@@ -53,7 +54,7 @@ public class MessageQueryService {
             Distribution distribution,
             Shards shards,
             TransactionExecutor shortTransactions,
-            TransactionExecutor longTransactions,
+            WorkerPool readPool,
             MemoryBudget memory,
             Clocks clocks) {
         this.repository = repository;
@@ -61,43 +62,41 @@ public class MessageQueryService {
         this.distribution = distribution;
         this.shards = shards;
         this.shortTransactions = shortTransactions;
-        this.longTransactions = longTransactions;
+        this.browseShares = readPool.threads();
         this.memory = memory;
         this.clocks = clocks;
     }
 
     /** Returns the visible messages that a receive would find first, in the same order. */
-    public CompletableFuture<List<FoundMessage>> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
-        return shortTransactions.submit(() -> {
-            long now = clocks.now(queue.account());
-            return repository.peek(queue, consumerGroup.id(), now, queue.expiredUntil(now), limit);
-        });
+    @Transactional(readOnly = true)
+    public List<FoundMessage> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
+        long now = clocks.now(queue.account());
+        return repository.peek(queue, consumerGroup.id(), now, queue.expiredUntil(now), limit);
     }
 
     /**
      * Returns messages in the order of sending, from one snapshot of the queue. Fails with an overload if the memory
      * budget has no room for the largest message.
      */
-    public CompletableFuture<List<FoundMessage>> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
-        return longTransactions.submit(() -> {
-            long now = clocks.now(queue.account());
-            long readable = memory.readable();
-            if (readable < MIN_BROWSE_BYTES) {
-                throw new OverloadedException();
-            }
-            long bytes = Math.min(browse.bytes(), readable / BROWSE_SHARES);
-            Browse affordable = new Browse(browse.inFlight(), browse.delayed(), browse.limit(), bytes);
-            return repository.browse(queue, consumerGroup.id(), affordable, now, queue.expiredUntil(now));
-        });
+    @Transactional(readOnly = true, timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
+    public List<FoundMessage> browse(Queue queue, ConsumerGroup consumerGroup, Browse browse) {
+        long now = clocks.now(queue.account());
+        long readable = memory.readable();
+        if (readable < MIN_BROWSE_BYTES) {
+            throw new OverloadedException();
+        }
+        long bytes = Math.min(browse.bytes(), readable / browseShares);
+        Browse affordable = new Browse(browse.inFlight(), browse.delayed(), browse.limit(), bytes);
+        return repository.browse(queue, consumerGroup.id(), affordable, now, queue.expiredUntil(now));
     }
 
     /** The query behind {@link MessageService#counts}, which callers should use instead. */
-    public CompletableFuture<MessageCounts> count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+    public MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return counts.count(queue, consumerGroup, channel);
     }
 
     /** The query behind {@link MessageService#countInFlight}, which callers should use instead. */
-    public CompletableFuture<Long> countInFlight(Queue queue, ConsumerGroup consumerGroup) {
+    public long countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         return counts.countInFlight(queue, consumerGroup);
     }
 
@@ -105,14 +104,14 @@ public class MessageQueryService {
      * Returns the size of a channel, or of the whole consumer group if the channel is null: the bytes of the bodies,
      * and of the names and values of the user attributes.
      */
-    public CompletableFuture<Long> size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
+    public long size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return counts.size(queue, consumerGroup, channel);
     }
 
     /** Returns the names of the channels that have messages, in code point order. */
-    public CompletableFuture<List<String>> channels(Queue queue, ConsumerGroup consumerGroup) {
-        return shortTransactions.submit(() ->
-                repository.channels(queue.id(), consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account()))));
+    @Transactional(readOnly = true)
+    public List<String> channels(Queue queue, ConsumerGroup consumerGroup) {
+        return repository.channels(queue.id(), consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account())));
     }
 
     /** The query behind {@link MessageStore#nextVisible}. */

@@ -5,19 +5,20 @@ import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.transaction.TransactionExecutor;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Searches the messages of a consumer group without receiving them, however many there are. Each call is one short
  * transaction, so that a long search delays nobody.
  */
 @Service
+@Transactional(readOnly = true, timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)
 public class MessageSearchService {
 
     /** PostgreSQL reads this many rows with 1 kB bodies in about 10 milliseconds. */
@@ -30,12 +31,10 @@ public class MessageSearchService {
     static final int MAX_PAGE_BYTES = 256 << 10;
 
     private final MessageSearchRepository repository;
-    private final TransactionExecutor longTransactions;
     private final Clocks clocks;
 
-    MessageSearchService(MessageSearchRepository repository, TransactionExecutor longTransactions, Clocks clocks) {
+    MessageSearchService(MessageSearchRepository repository, Clocks clocks) {
         this.repository = repository;
-        this.longTransactions = longTransactions;
         this.clocks = clocks;
     }
 
@@ -44,30 +43,28 @@ public class MessageSearchService {
      *
      * @param after the end of the previous step, or null to begin
      */
-    public CompletableFuture<SearchPage> next(
+    public SearchPage next(
             Queue queue,
             ConsumerGroup consumerGroup,
             SearchCriteria criteria,
             @Nullable MessagePosition after,
             int limit) {
-        return longTransactions.submit(() -> {
-            long now = clocks.now(queue.account());
-            long sentAfter = queue.expiredUntil(now);
-            if (!criteria.ids().isEmpty() && after == null) {
-                Optional<FoundMessage> found = repository.findById(queue, consumerGroup.id(), criteria.ids());
-                if (found.isPresent()) {
-                    return new SearchPage(List.of(found.get()), null, 1);
-                }
+        long now = clocks.now(queue.account());
+        long sentAfter = queue.expiredUntil(now);
+        if (!criteria.ids().isEmpty() && after == null) {
+            Optional<FoundMessage> found = repository.findById(queue, consumerGroup.id(), criteria.ids());
+            if (found.isPresent()) {
+                return new SearchPage(List.of(found.get()), null, 1);
             }
-            Search search = new Search(queue, consumerGroup.id(), criteria, now, sentAfter);
-            if (queue.isFifo()) {
-                return fifo(search, after, limit);
-            }
-            boolean isById = after == null
-                    ? criteria.order().isBySending() && repository.hasAtMost(queue, consumerGroup.id(), MAX_SORTED)
-                    : after.isById();
-            return isById ? byId(search, after, limit) : standard(search, after, limit);
-        });
+        }
+        Search search = new Search(queue, consumerGroup.id(), criteria, now, sentAfter);
+        if (queue.isFifo()) {
+            return fifo(search, after, limit);
+        }
+        boolean isById = after == null
+                ? criteria.order().isBySending() && repository.hasAtMost(queue, consumerGroup.id(), MAX_SORTED)
+                : after.isById();
+        return isById ? byId(search, after, limit) : standard(search, after, limit);
     }
 
     private SearchPage fifo(Search search, @Nullable MessagePosition after, int limit) {
@@ -137,9 +134,9 @@ public class MessageSearchService {
      *
      * @param withBody whether to return the body, which may be large
      */
-    public CompletableFuture<Optional<FoundMessage>> find(
+    public Optional<FoundMessage> find(
             Queue queue, ConsumerGroup consumerGroup, MessagePosition position, boolean withBody) {
-        return longTransactions.submit(() -> repository.find(queue, consumerGroup.id(), position, withBody));
+        return repository.find(queue, consumerGroup.id(), position, withBody);
     }
 
     /**
@@ -149,7 +146,7 @@ public class MessageSearchService {
      * @param blocked whether to return only groups whose first message is hidden
      * @param after the cursor of the previous page's last group, or 0 to begin
      */
-    public CompletableFuture<MessageGroups> groups(
+    public MessageGroups groups(
             Queue queue,
             ConsumerGroup consumerGroup,
             String text,
@@ -157,11 +154,9 @@ public class MessageSearchService {
             MessageGroupOrder order,
             long after,
             int limit) {
-        return longTransactions.submit(() -> {
-            long now = clocks.now(queue.account());
-            List<MessageGroup> groups = repository.groups(
-                    queue, consumerGroup.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
-            return repository.withCounts(queue, consumerGroup.id(), groups, now);
-        });
+        long now = clocks.now(queue.account());
+        List<MessageGroup> groups =
+                repository.groups(queue, consumerGroup.id(), text, blocked ? now : Long.MIN_VALUE, order, after, limit);
+        return repository.withCounts(queue, consumerGroup.id(), groups, now);
     }
 }

@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.testtools.account;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Iterator;
@@ -16,7 +15,6 @@ class QuietAccountsTest {
         Iterator<Long> counts = List.of(first, second).iterator();
         Iterator<Long> deliveries = List.of(7L, 7 + delivered).iterator();
 
-        assertThat(QuietAccounts.confirmingZero(() -> completedFuture(counts.next()), deliveries::next))
-                .isCompletedWithValue(left);
+        assertThat(QuietAccounts.confirmingZero(counts::next, deliveries::next)).isEqualTo(left);
     }
 }

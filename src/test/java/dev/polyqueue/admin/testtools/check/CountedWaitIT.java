@@ -24,8 +24,7 @@ class CountedWaitIT {
                 .await(Set.of(TestAccount.on(server).number), ExpectedCount.of(null, 1, "0s", "3s", false), () -> {
                     int reading = readings.getAndIncrement();
                     return reading < counts.length ? counts[reading] : 1;
-                })
-                .join();
+                });
 
         assertThat(objection).get().extracting(Objection::reason).asString().contains("the count was different");
     }

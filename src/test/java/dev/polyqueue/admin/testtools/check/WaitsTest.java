@@ -1,31 +1,41 @@
 package dev.polyqueue.admin.testtools.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class WaitsTest {
 
     @Test
     void onlySoManyChecksWaitAtATime() {
-        Queue<Runnable> tasks = new ArrayDeque<>();
         History history = new History(1 << 20);
-        Waits waits = new Waits(history, tasks::add);
-        for (int i = 0; i < Waits.MAX_WAITS; i++) {
-            assertThat(waits.until(Set.of("a" + i), Duration.ZERO, () -> true)).isNotDone();
-        }
-        assertThat(waits.until(Set.of("b"), Duration.ZERO, () -> true)).isCompletedExceptionally();
+        AtomicBoolean met = new AtomicBoolean();
+        try (WorkerPool pool = WorkerPool.threadPerCall("checks", 5)) {
+            Waits waits = new Waits(history, pool);
+            List<String> accounts = List.of("a", "b", "c", "d");
+            List<CompletableFuture<Boolean>> waiting = accounts.stream()
+                    .map(account -> pool.submit(() -> waits.until(Set.of(account), Duration.ofMinutes(1), met::get)))
+                    .toList();
+            await().until(() -> accounts.stream().allMatch(history::hasListeners));
 
-        while (!tasks.isEmpty()) {
-            tasks.remove().run();
-        }
+            assertThatThrownBy(() -> waits.until(Set.of("e"), Duration.ZERO, () -> true))
+                    .hasMessageContaining("4 checks are waiting already");
+            assertThat(pool.submit(() -> "a reset")).succeedsWithin(Duration.ofSeconds(20));
 
-        assertThat(history.hasListeners("a0")).isFalse();
-        assertThat(waits.until(Set.of("b"), Duration.ZERO, () -> true)).isNotDone();
+            met.set(true);
+            waiting.forEach(wait ->
+                    assertThat(wait).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(true));
+            assertThat(accounts).noneMatch(history::hasListeners);
+            assertThat(waits.until(Set.of("e"), Duration.ZERO, () -> true)).isTrue();
+        }
     }
 }

@@ -3,7 +3,6 @@ package dev.polyqueue.api.aws.sns.publish;
 import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.delivery.SnsMessage;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the text messages that SNS would have sent (contract section 4.1). Exists only with the test tools. */
@@ -23,8 +22,8 @@ public interface SmsOutbox {
     void add(String account, String region, Sms sms);
 
     /** Returns the latest messages, oldest first. */
-    CompletableFuture<List<Sms>> list(Selection selection);
+    List<Sms> list(Selection selection);
 
     /** Hides the messages so far from {@link #list}. */
-    CompletableFuture<Void> clear(Selection selection);
+    void clear(Selection selection);
 }

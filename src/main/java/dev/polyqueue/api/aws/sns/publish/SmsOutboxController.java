@@ -6,7 +6,7 @@ import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.ResponseEntity;
@@ -28,25 +28,27 @@ class SmsOutboxController {
 
     /** Shows the text messages by phone number. Account and region default to those of the caller. */
     @GetMapping(SmsOutbox.PATH)
-    CompletableFuture<SmsMessages> peekSmsMessages(
+    Callable<SmsMessages> peekSmsMessages(
             @RequestParam(required = false) @Nullable String accountId,
             @RequestParam(required = false) @Nullable String region,
             @RequestParam(defaultValue = "") String phoneNumber,
             AwsCaller caller) {
         SmsOutbox.Selection selection = select(accountId, region, phoneNumber, caller);
-        return outbox().list(selection).thenApply(messages -> SmsMessages.of(selection, messages));
+        return () -> SmsMessages.of(selection, outbox().list(selection));
     }
 
     /** Removes text messages from this endpoint. Their events remain. */
     @DeleteMapping(SmsOutbox.PATH)
-    CompletableFuture<ResponseEntity<Void>> deleteSmsMessages(
+    Callable<ResponseEntity<Void>> deleteSmsMessages(
             @RequestParam(required = false) @Nullable String accountId,
             @RequestParam(required = false) @Nullable String region,
             @RequestParam(defaultValue = "") String phoneNumber,
             AwsCaller caller) {
         SmsOutbox.Selection selection = select(accountId, region, phoneNumber, caller);
-        return outbox().clear(selection)
-                .thenApply(cleared -> ResponseEntity.noContent().build());
+        return () -> {
+            outbox().clear(selection);
+            return ResponseEntity.noContent().build();
+        };
     }
 
     private SmsOutbox.Selection select(

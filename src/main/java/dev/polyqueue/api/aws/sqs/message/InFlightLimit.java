@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsSettings;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receive;
@@ -33,24 +34,28 @@ class InFlightLimit {
     private static final int MAX_ESTIMATES = 10_000;
 
     private final MessageService messages;
+    private final WorkerPool readPool;
     private final Alarms alarms;
     private final Clocks clocks;
     private final int limit;
     private final LoadingCache<Integer, InFlightEstimate> estimates;
 
     @Autowired
-    InFlightLimit(MessageService messages, Alarms alarms, Clocks clocks, SqsSettings settings) {
-        this(messages, alarms, clocks, settings.inFlightLimit());
+    InFlightLimit(MessageService messages, WorkerPool readPool, Alarms alarms, Clocks clocks, SqsSettings settings) {
+        this(messages, readPool, alarms, clocks, settings.inFlightLimit());
     }
 
     /** @param limit the maximum per queue, at least 1 */
-    InFlightLimit(MessageService messages, Alarms alarms, Clocks clocks, int limit) {
+    InFlightLimit(MessageService messages, WorkerPool readPool, Alarms alarms, Clocks clocks, int limit) {
         this.messages = messages;
+        this.readPool = readPool;
         this.alarms = alarms;
         this.clocks = clocks;
         this.limit = limit;
-        this.estimates =
-                Caffeine.newBuilder().maximumSize(MAX_ESTIMATES).build(consumerGroupId -> new InFlightEstimate(limit));
+        this.estimates = Caffeine.newBuilder()
+                .executor(Runnable::run)
+                .maximumSize(MAX_ESTIMATES)
+                .build(consumerGroupId -> new InFlightEstimate(limit));
     }
 
     /**
@@ -109,16 +114,18 @@ class InFlightLimit {
         if (estimate.counted() < limit || backoff <= 0) {
             return countNow(receive, estimate);
         }
-        return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(backoff, TimeUnit.MILLISECONDS))
+        return new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, backoff, TimeUnit.MILLISECONDS)
                 .thenCompose(waited -> countNow(receive, estimate));
     }
 
     private CompletableFuture<Long> countNow(Receive receive, InFlightEstimate estimate) {
         long start = System.nanoTime();
-        return messages.countInFlight(receive.queue(), receive.consumerGroup()).thenApply(inFlight -> {
-            estimate.backOffUntil(COUNT_PACING.nextRunAt(start, System.nanoTime()));
-            return estimate.restart(inFlight);
-        });
+        return readPool.submitShared(estimate, () -> messages.countInFlight(receive.queue(), receive.consumerGroup()))
+                .thenApply(inFlight -> {
+                    estimate.backOffUntil(COUNT_PACING.nextRunAt(start, System.nanoTime()));
+                    return estimate.restart(inFlight);
+                });
     }
 
     /** Starts a count without waiting for it. If it fails, a count stays due. */

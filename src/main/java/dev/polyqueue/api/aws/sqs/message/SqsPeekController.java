@@ -5,7 +5,7 @@ import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -26,11 +26,11 @@ class SqsPeekController {
     @RequestMapping(
             path = QueuePath.PEEK_ENDPOINT,
             method = {RequestMethod.GET, RequestMethod.HEAD, RequestMethod.POST})
-    CompletableFuture<ReceiveMessageResult> peekMessages(
+    Callable<ReceiveMessageResult> peekMessages(
             @Valid PeekMessagesRequest request,
             @RequestParam(name = "ShowInvisible", defaultValue = "false") boolean showInvisible,
             @RequestParam(name = "ShowDelayed", defaultValue = "false") boolean showDelayed,
             AwsCaller caller) {
-        return messages.peek(request, showInvisible, showDelayed, caller);
+        return () -> messages.peek(request, showInvisible, showDelayed, caller);
     }
 }

@@ -14,7 +14,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Service;
 
 /** Reads messages without receiving them. If there are too many or they are too large, the last ones are left out. */
@@ -42,20 +41,18 @@ class SqsPeekService {
         this.clocks = clocks;
     }
 
-    CompletableFuture<ReceiveMessageResult> peek(
+    ReceiveMessageResult peek(
             PeekMessagesRequest request, boolean showInvisible, boolean showDelayed, AwsCaller caller) {
         Queue queue = finder.findExisting(request, caller);
         Browse browse = new Browse(showInvisible, showDelayed, MAX_MESSAGES, MAX_BYTES);
-        return queries.browse(queue, queue.primary(), browse).thenApply(found -> {
-            long now = clocks.now(queue.account());
-            long bytes = found.stream()
-                    .mapToLong(each -> ReceivedMessage.renderedBytes(each.message()))
-                    .sum();
-            caller.ifUndelivered(
-                    bytes, () -> {}); // nothing is claimed, but the result counts against the memory budget
-            return ReceiveMessageResult.of(
-                    queue.isFifo() ? found : visibleFirst(found, now), browsed -> shown(queue, browsed, now));
-        });
+        List<FoundMessage> found = queries.browse(queue, queue.primary(), browse);
+        long now = clocks.now(queue.account());
+        long bytes = found.stream()
+                .mapToLong(each -> ReceivedMessage.renderedBytes(each.message()))
+                .sum();
+        caller.ifUndelivered(bytes, () -> {}); // nothing is claimed, but the result counts against the memory budget
+        return ReceiveMessageResult.of(
+                queue.isFifo() ? found : visibleFirst(found, now), browsed -> shown(queue, browsed, now));
     }
 
     /** LocalStack's order of a standard queue: visible messages, then those in flight, then delayed ones. */

@@ -5,7 +5,7 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 
 /** The actions on queues and their attributes. */
 @ApiController(Api.SQS)
@@ -49,9 +49,8 @@ class SqsQueueController {
 
     /** Returns attributes, including the message counts: contract sections 2.6, 3.1. */
     @AwsAction("GetQueueAttributes")
-    CompletableFuture<GetQueueAttributesResult> getQueueAttributes(
-            @Valid GetQueueAttributesRequest request, AwsCaller caller) {
-        return queues.getAttributes(request, caller);
+    Callable<GetQueueAttributesResult> getQueueAttributes(@Valid GetQueueAttributesRequest request, AwsCaller caller) {
+        return () -> queues.getAttributes(request, caller);
     }
 
     /** Changes the named attributes only: contract sections 2.7, 3. */

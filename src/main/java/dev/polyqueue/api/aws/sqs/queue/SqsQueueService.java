@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -243,30 +242,27 @@ public class SqsQueueService implements ServerState {
                 continues ? Page.token(scope, shown.get(shown.size() - 1).name()) : null);
     }
 
-    CompletableFuture<GetQueueAttributesResult> getAttributes(GetQueueAttributesRequest request, AwsCaller caller) {
+    GetQueueAttributesResult getAttributes(GetQueueAttributesRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
-        return attributes(queue, QueueAttribute.named(request.attributeNames()))
-                .thenApply(GetQueueAttributesResult::new);
+        return new GetQueueAttributesResult(attributes(queue, QueueAttribute.named(request.attributeNames())));
     }
 
     /** All attributes of a queue, as GetQueueAttributes returns them. Does not check access. */
-    public CompletableFuture<Map<String, String>> allAttributes(Queue queue) {
+    public Map<String, String> allAttributes(Queue queue) {
         return attributes(queue, Set.of(QueueAttribute.values()));
     }
 
-    private CompletableFuture<Map<String, String>> attributes(Queue queue, Set<QueueAttribute> wanted) {
-        CompletableFuture<MessageCounts> counts = wanted.stream().anyMatch(QueueAttribute::isCounter)
+    private Map<String, String> attributes(Queue queue, Set<QueueAttribute> wanted) {
+        MessageCounts found = wanted.stream().anyMatch(QueueAttribute::isCounter)
                 ? messages.counts(queue, queue.primary())
-                : CompletableFuture.completedFuture(MessageCounts.NONE);
-        return counts.thenApply(found -> {
-            Map<QueueAttribute, String> values = QueueAttributes.of(queue);
-            QueueAttribute.storedIn(Storage.COMPUTED)
-                    .forEach(attribute -> values.put(attribute, compute(attribute, queue, found)));
-            values.keySet().retainAll(wanted);
-            Map<String, String> shown = new LinkedHashMap<>();
-            values.forEach((attribute, value) -> shown.put(attribute.wireName(), value));
-            return shown;
-        });
+                : MessageCounts.NONE;
+        Map<QueueAttribute, String> values = QueueAttributes.of(queue);
+        QueueAttribute.storedIn(Storage.COMPUTED)
+                .forEach(attribute -> values.put(attribute, compute(attribute, queue, found)));
+        values.keySet().retainAll(wanted);
+        Map<String, String> shown = new LinkedHashMap<>();
+        values.forEach((attribute, value) -> shown.put(attribute.wireName(), value));
+        return shown;
     }
 
     private static String compute(QueueAttribute attribute, Queue queue, MessageCounts counts) {

@@ -5,6 +5,7 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
+import java.util.concurrent.Callable;
 
 /** The actions on the tasks that move messages out of dead-letter queues. */
 @ApiController(Api.SQS)
@@ -18,8 +19,9 @@ class SqsMoveTaskController {
 
     /** Starts to move messages to one queue, or each back to its origin: contract sections 2.18, 5.8. */
     @AwsAction("StartMessageMoveTask")
-    StartMessageMoveTaskResult startMessageMoveTask(@Valid StartMessageMoveTaskRequest request, AwsCaller caller) {
-        return tasks.start(request, caller);
+    Callable<StartMessageMoveTaskResult> startMessageMoveTask(
+            @Valid StartMessageMoveTaskRequest request, AwsCaller caller) {
+        return () -> tasks.start(request, caller);
     }
 
     /** Stops a task; messages that it has moved stay moved: contract section 2.19. */

@@ -56,8 +56,7 @@ class SqsMoveTaskService {
         } else if (caller.signer() != null) {
             originsOf(source).forEach(origin -> access.checkSend(caller, origin));
         }
-        // Blocks for one short query at most, like the lookups before it.
-        long toMove = messages.counts(source, source.primary()).join().visible();
+        long toMove = messages.counts(source, source.primary()).visible();
         MoveTask task = tasks.start(source, destination, request.maxNumberOfMessagesPerSecond(), toMove)
                 .orElseThrow(SqsError.MOVE_TASK_RUNNING::exception);
         return new StartMessageMoveTaskResult(TaskHandle.of(task).text());

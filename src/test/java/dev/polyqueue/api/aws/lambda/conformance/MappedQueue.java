@@ -109,7 +109,7 @@ final class MappedQueue implements AutoCloseable {
     }
 
     void advance(Duration time) {
-        aws.server.bean(AccountTime.class).advance(aws.account, time).join();
+        aws.server.bean(AccountTime.class).advance(aws.account, time);
     }
 
     /** The bodies of each event so far. */

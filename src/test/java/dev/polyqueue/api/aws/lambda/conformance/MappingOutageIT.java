@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -120,7 +121,13 @@ class MappingOutageIT {
             CompletableFuture<Void> resumed = new CompletableFuture<>();
             TestServer stopping = TestServer.on(database);
             // The pause leaves all messages to the server that is going to stop.
-            var unused = server.bean(Receivers.class).whilePaused(Set.of(account), () -> resumed);
+            CompletableFuture<Boolean> paused = new CompletableFuture<>();
+            Thread pausing = new Thread(() -> server.bean(Receivers.class).whilePaused(Set.of(account), () -> {
+                paused.complete(true);
+                return resumed.orTimeout(5, TimeUnit.MINUTES).join();
+            }));
+            pausing.start();
+            assertThat(paused).succeedsWithin(Duration.ofMinutes(1));
             queue.map(members -> members.batchSize(2).maximumBatchingWindowInSeconds(300));
             await().until(queue::inFlight, inFlight -> inFlight == 3);
             queue.function.awaitInvocations(1);

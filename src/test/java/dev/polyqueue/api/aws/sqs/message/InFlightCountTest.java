@@ -7,6 +7,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receive;
@@ -27,14 +28,15 @@ class InFlightCountTest {
 
     private final Queue queue = PlainQueue.of(1, "large");
     private final MessageService messages = mock(MessageService.class);
-    private final InFlightLimit limit = new InFlightLimit(messages, null, null, LIMIT);
+    private final WorkerPool readPool = mock(WorkerPool.class);
+    private final InFlightLimit limit = new InFlightLimit(messages, readPool, null, null, LIMIT);
     private final List<CompletableFuture<Long>> counts = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void receiveAtOnceAndCountLater() {
         when(messages.receive(any()))
                 .thenReturn(CompletableFuture.completedFuture(Collections.nCopies(PER_RECEIVE, null)));
-        when(messages.countInFlight(any(), any())).thenAnswer(call -> {
+        when(readPool.submitShared(any(), any())).thenAnswer(call -> {
             CompletableFuture<Long> count = new CompletableFuture<>();
             counts.add(count);
             return count;

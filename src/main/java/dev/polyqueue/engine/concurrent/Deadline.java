@@ -1,0 +1,47 @@
+package dev.polyqueue.engine.concurrent;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** The end of a wait, in real time. Account clocks do not affect it. */
+public final class Deadline {
+
+    private final long start;
+    private final Duration length;
+
+    private Deadline(long start, Duration length) {
+        this.start = start;
+        this.length = length;
+    }
+
+    public static Deadline after(Duration length) {
+        return new Deadline(System.nanoTime(), length);
+    }
+
+    public Deadline plus(Duration more) {
+        return new Deadline(start, length.plus(more));
+    }
+
+    /** The time from the start of the wait to its end. */
+    public Duration length() {
+        return length;
+    }
+
+    /** Zero or negative once the deadline has passed. */
+    public long remainingNanos() {
+        return length.toNanos() - (System.nanoTime() - start);
+    }
+
+    public boolean hasPassed() {
+        return remainingNanos() <= 0;
+    }
+
+    /** Blocks until the deadline. */
+    public void await() {
+        try {
+            TimeUnit.NANOSECONDS.sleep(remainingNanos());
+        } catch (InterruptedException interrupted) {
+            throw Futures.stopping();
+        }
+    }
+}
