@@ -190,6 +190,7 @@ class ArchitectureTest {
                     "engine.transaction",
                     "engine.message",
                     "engine.message.batch",
+                    "engine.message.deadletter.DueDeadLetterService",
                     "engine.message.search.MessageQueryService",
                     "engine.topic",
                     "engine.time.Alarms",

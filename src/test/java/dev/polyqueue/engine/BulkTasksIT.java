@@ -172,8 +172,7 @@ class BulkTasksIT {
         engine.send(queue, "dead");
         engine.change(queue, receive(queue, 1).get(0).receipt(), 0, ReceiptRule.LATEST);
         ConsumerGroup deadLetters = queue.deadLetterGroup(queue.primary()).orElseThrow();
-        assertThat(get(engine.messages.deadLetterExhausted(queue, queue.primary())))
-                .isEqualTo(1);
+        get(engine.messages.moveDueDeadLetters(queue));
 
         assertThat(tasks.apply(queue, deadLetters, BulkAction.REDRIVE, seen(queue, deadLetters)))
                 .isEqualTo(new BulkResult(1, 0, 0));

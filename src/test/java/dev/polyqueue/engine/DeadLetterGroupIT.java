@@ -80,8 +80,7 @@ class DeadLetterGroupIT {
         engine.send(two, "m");
         receive(two, consumerGroup, 0);
         receive(two, two.primary(), 0);
-        assertThat(get(engine.messages.deadLetterExhausted(two, consumerGroup))).isEqualTo(1);
-        assertThat(get(engine.messages.deadLetterExhausted(two, two.primary()))).isZero();
+        assertThat(engine.counts(two)).isEqualTo(new MessageCounts(1, 0, 0));
         assertThat(bodies(receive(two, two.deadLetterGroup(consumerGroup).orElseThrow(), 0)))
                 .containsExactly("m");
 
@@ -94,7 +93,7 @@ class DeadLetterGroupIT {
         engine.send(queue, "dead");
         receive(queue.primary(), 0);
         receive(queue.primary(), 0);
-        get(engine.messages.deadLetterExhausted(queue, queue.primary()));
+        get(engine.messages.moveDueDeadLetters(queue));
         engine.send(queue, "alive");
 
         Queue purged = engine.queues

@@ -105,7 +105,7 @@ class PlansIT {
                     "DeliveryRepository.HIDE",
                     List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
             Map.entry(
-                    "DeadLetterRepository.ANY_DUE",
+                    "DeadLetterRepository.NEXT_DUE",
                     List.of("delivery_received", "consumer_group_id = receive_count >= visible_at")),
             Map.entry(
                     "DeadLetterRepository.LOCK_DUE",
@@ -115,6 +115,12 @@ class PlansIT {
                     List.of("fifo_message_group_ready", "consumer_group_id = ready_at")),
             Map.entry(
                     "DeadLetterRepository.DUE_HEADS",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
+            Map.entry(
+                    "DeadLetterRepository.READ",
+                    List.of("delivery_pkey", "consumer_group_id = bucket = visible_at = id =")),
+            Map.entry(
+                    "DeadLetterRepository.READ_FIFO",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
             Map.entry("DeliveryRepository.FIND_MOVED", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
             Map.entry(

@@ -6,7 +6,6 @@ import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
-import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.JointWrite;
@@ -46,7 +45,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     /** A message as one consumer group sees it. */
     private static final class Stored {
         private final Message message;
-        private int consumerGroupId;
+        private final int consumerGroupId;
         private long visibleAt;
         private long visibleBefore;
         private int receiveCount;
@@ -69,7 +68,6 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
         private final Claim claim;
         private final ClaimRequest request;
         private final List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
-        private final List<Long> deadLettered = new ArrayList<>();
 
         private RunningClaim(Claim claim, ClaimRequest request) {
             this.claim = claim;
@@ -91,12 +89,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
 
         /** Delivers the messages. */
         public void succeed() {
-            claim.result.complete(new ClaimResult(
-                    deliveriesByReceiver,
-                    0,
-                    List.of(),
-                    deadLettered,
-                    request.deadLetters().get()));
+            claim.result.complete(ClaimResult.of(deliveriesByReceiver));
         }
 
         /** Rolls back. */
@@ -118,13 +111,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
                 if (deliveries.size() < limit
                         && stored.visibleAt <= clock.now()
                         && stored.isIn(request.consumerGroup().id(), request.channel())) {
-                    DeadLetterTarget target = request.deadLetters().get();
-                    if (target != null && stored.receiveCount >= target.maxReceiveCount()) {
-                        stored.consumerGroupId = target.consumerGroupId();
-                        deadLettered.add(stored.message.id());
-                    } else {
-                        deliveries.add(receive(stored));
-                    }
+                    deliveries.add(receive(stored));
                 }
             }
             return deliveries;
@@ -303,7 +290,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public MessageCounts count(Queue queue, ConsumerGroup group, @Nullable Channel channel) {
+    public List<MessageCounts> count(Queue queue, List<ConsumerGroup> groups, @Nullable Channel channel) {
         throw new UnsupportedOperationException();
     }
 
@@ -314,12 +301,6 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
 
     @Override
     public CompletableFuture<List<Long>> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<Integer> deadLetter(
-            Queue queue, ConsumerGroup group, ConsumerGroup side, int maxReceiveCount) {
         throw new UnsupportedOperationException();
     }
 

@@ -2,7 +2,6 @@ package dev.polyqueue.engine.message;
 
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param limits the maximum number of deliveries for each receiver, each at least 1. The messages of a FIFO message
  *     group all go to one receiver, and each receiver gets messages of one channel only
  * @param maxBytes the maximum stored size of all deliveries together, see {@link Receive#maxBytes}
- * @param deadLetters supplies the target for messages that were received too often, or null if they are still
- *     delivered; may block
  * @param visibleSince the time, in epoch milliseconds, to which the claim must lower its watermarks, because messages
  *     were committed there after an earlier claim had passed; {@link Long#MAX_VALUE} if there are none
  */
@@ -24,20 +21,12 @@ public record ClaimRequest(
         int[] limits,
         long maxBytes,
         long visibilityTimeoutMillis,
-        Supplier<@Nullable DeadLetterTarget> deadLetters,
         long visibleSince) {
 
     /** Returns a copy whose {@link #visibleSince} is no later than the given time. */
     public ClaimRequest since(long time) {
         return new ClaimRequest(
-                queue,
-                consumerGroup,
-                channel,
-                limits,
-                maxBytes,
-                visibilityTimeoutMillis,
-                deadLetters,
-                Math.min(time, visibleSince));
+                queue, consumerGroup, channel, limits, maxBytes, visibilityTimeoutMillis, Math.min(time, visibleSince));
     }
 
     /** The sum of the limits. */
@@ -70,16 +59,16 @@ public record ClaimRequest(
     }
 
     /**
-     * Whether a message has expired, so that a claim must delete it. An MNS message whose last visibility timeout ended
-     * within its retention period is a dead letter instead, however late it is moved. Times are epoch milliseconds.
+     * Whether a message has expired, so that a claim must delete it. A message that became due within its retention
+     * period is a dead letter instead, however late it is moved. Times are epoch milliseconds.
      *
-     * @param target the result of {@link #deadLetters}
+     * @param route null if the consumer group has none
      * @param receives how often the message was received from this queue
      */
-    public boolean isExpired(@Nullable DeadLetterTarget target, long sentAt, long visibleAt, int receives, long now) {
-        boolean deadLetter = target != null
-                && target.onTimeout()
-                && receives >= target.maxReceiveCount()
+    public boolean isExpired(@Nullable DeadLetterRoute route, long sentAt, long visibleAt, int receives, long now) {
+        boolean deadLetter = route != null
+                && route.policy().movesOnTimeout()
+                && receives >= route.target().maxReceiveCount()
                 && sentAt > queue.expiredUntil(visibleAt);
         return sentAt <= queue.expiredUntil(now) && !deadLetter;
     }

@@ -11,15 +11,9 @@ import org.jspecify.annotations.Nullable;
  *     than limits mean that the claim stopped early, so another one must follow
  * @param bytes the size of the delivered bodies and attributes
  * @param expired the IDs of the messages that were deleted because their retention period was over
- * @param deadLettered the IDs of the messages that were moved to the target
- * @param target the dead-letter target, or null if there is none
+ * @param deadLettered the number of messages that were moved to the dead-letter target
  */
-public record ClaimResult(
-        List<List<Delivery>> deliveriesByReceiver,
-        long bytes,
-        List<Long> expired,
-        List<Long> deadLettered,
-        @Nullable DeadLetterTarget target) {
+public record ClaimResult(List<List<Delivery>> deliveriesByReceiver, long bytes, List<Long> expired, int deadLettered) {
 
     /** The number of expired messages and dead letters that one claim removes. The next claim continues the work. */
     public static final int MAX_REMOVALS = 1_000;
@@ -34,22 +28,11 @@ public record ClaimResult(
 
     /** A result with nothing but deliveries. */
     public static ClaimResult of(List<List<Delivery>> deliveriesByReceiver) {
-        return new ClaimResult(deliveriesByReceiver, 0, List.of(), List.of(), null);
-    }
-
-    /**
-     * Adds dead letters that were moved just before the claim. More of them may be blocking the queue, so receivers
-     * that got nothing are left to the next claim.
-     */
-    public ClaimResult afterMoving(List<Long> moved) {
-        List<List<Delivery>> served = deliveriesByReceiver.stream()
-                .takeWhile(deliveries -> !deliveries.isEmpty())
-                .toList();
-        return moved.isEmpty() ? this : new ClaimResult(served, bytes, expired, moved, target);
+        return new ClaimResult(deliveriesByReceiver, 0, List.of(), 0);
     }
 
     /** Whether the claim did nothing because the next message did not fit into its memory budget. */
     public boolean lacksMemory() {
-        return deliveriesByReceiver.isEmpty() && expired.isEmpty() && deadLettered.isEmpty();
+        return deliveriesByReceiver.isEmpty() && expired.isEmpty() && deadLettered == 0;
     }
 }

@@ -40,8 +40,8 @@ public interface DeliveryStore {
     CompletableFuture<List<Settled>> changeVisibility(
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit);
 
-    /** Counts the messages of a channel, or of the whole consumer group if the channel is null. */
-    MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel);
+    /** Counts each consumer group's messages: those of a channel, or all if the channel is null. */
+    List<MessageCounts> count(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel);
 
     /** Counts the messages in flight. Unlike that of {@link #count}, the result is never cached. */
     long countInFlight(Queue queue, ConsumerGroup consumerGroup);

@@ -9,7 +9,7 @@ import java.sql.SQLException;
  */
 public enum LockResult {
     LOCKED,
-    /** Another transaction holds the lock. Dead letters stay where they are until a later claim. */
+    /** Another transaction holds the lock. Dead letters stay where they are until a later attempt. */
     BUSY,
     /** The target was deleted or purged. */
     GONE;

@@ -34,7 +34,7 @@ public interface MessageObserver {
     /**
      * Messages were moved out of a consumer group because they were received too often.
      *
-     * @param newIds their IDs in the target, which differ only with {@link DeadLetterTarget#onTimeout}
+     * @param newIds their IDs in the target, which differ only if the queue's policy creates new messages
      */
     default void deadLettered(
             Queue queue, ConsumerGroup from, DeadLetterTarget target, List<Long> ids, List<Long> newIds) {}

@@ -10,7 +10,6 @@ import dev.polyqueue.engine.time.Clocks;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -219,9 +218,11 @@ public class MessageService {
             Function<T, Receipt> receipt,
             ReceiptRule rule,
             Function<List<T>, CompletableFuture<List<Settled>>> call) {
-        CompletableFuture<?> ready = rule == ReceiptRule.LATEST
-                ? deadLetterExhausted(queue, items.stream().map(receipt).toList())
-                : READY;
+        // Under this rule, a receipt outlives its visibility timeout, but not the message's move to the dead letters.
+        CompletableFuture<?> ready =
+                rule == ReceiptRule.LATEST && items.stream().map(receipt).anyMatch(each -> mayBeExhausted(queue, each))
+                        ? moveDueDeadLetters(queue)
+                        : READY;
         return ready.thenCompose(moved -> settleCurrent(queue, items, receipt, call));
     }
 
@@ -262,19 +263,8 @@ public class MessageService {
         return false;
     }
 
-    /**
-     * Moves messages that have reached the maximum receive count to the dead-letter group, where their receipts are no
-     * longer valid. Under {@link ReceiptRule#LATEST}, these receipts would otherwise still work.
-     */
-    private CompletableFuture<?> deadLetterExhausted(Queue queue, List<Receipt> receipts) {
-        long now = clocks.now(queue.account());
-        return CompletableFuture.allOf(queue.consumerGroups().stream()
-                .filter(consumerGroup -> receipts.stream()
-                        .anyMatch(receipt -> receipt.consumerGroupId() == consumerGroup.id()
-                                && receipt.visibleAt() <= now
-                                && receipt.receiveCount() >= queue.maxReceiveCount(consumerGroup)))
-                .map(consumerGroup -> deadLetterExhausted(queue, consumerGroup))
-                .toArray(CompletableFuture[]::new));
+    private boolean mayBeExhausted(Queue queue, Receipt receipt) {
+        return receipt.visibleAt() <= clocks.now(queue.account()) && receipt.isLastReceive(queue);
     }
 
     /** Completes when all sends, deletions and visibility changes requested for a queue so far have ended. */
@@ -288,7 +278,12 @@ public class MessageService {
 
     /** Counts the messages of a channel, or of the whole consumer group if the channel is null. */
     public MessageCounts counts(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return deliveryStore.count(queue, consumerGroup, channel);
+        return countEach(queue, List.of(consumerGroup), channel).get(0);
+    }
+
+    /** Like {@link #counts} for several consumer groups, but checks only once for due dead letters. */
+    public List<MessageCounts> countEach(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel) {
+        return deliveryStore.count(queue, consumerGroups, channel);
     }
 
     /** Counts the messages in flight. Unlike {@link #counts}, the result is never cached, even for a large queue. */
@@ -305,26 +300,12 @@ public class MessageService {
     }
 
     /**
-     * Moves visible messages that have reached the maximum receive count to the dead-letter group, as the next receive
-     * would. In MNS, it moves the dead letters that are due to leave the queue or to arrive in it. Completes with the
-     * number of messages moved.
+     * Moves the dead letters that are due to leave a queue or to arrive in it, and completes with their number. A timer
+     * would do that a moment later. Receives and reads need no such call.
+     *
+     * @see dev.polyqueue.engine.queue.DeadLetterPolicy#movesOnTimeout
      */
-    public CompletableFuture<Integer> deadLetterExhausted(Queue queue, ConsumerGroup consumerGroup) {
-        if (queue.key().provider().deadLettersOnTimeout()) {
-            return store.moveDueDeadLetters(queue);
-        }
-        int maxReceiveCount = queue.maxReceiveCount(consumerGroup);
-        Optional<ConsumerGroup> deadLetterGroup = queue.deadLetterGroup(consumerGroup);
-        if (maxReceiveCount == 0 || deadLetterGroup.isEmpty()) {
-            return CompletableFuture.completedFuture(0);
-        }
-        long startedAt = clocks.now(queue.account());
-        return store.deadLetter(queue, consumerGroup, deadLetterGroup.get(), maxReceiveCount)
-                .thenApply(moved -> {
-                    if (moved > 0) {
-                        receivers.wake(queue, deadLetterGroup.get(), startedAt);
-                    }
-                    return moved;
-                });
+    public CompletableFuture<Integer> moveDueDeadLetters(Queue queue) {
+        return store.moveDueDeadLetters(queue);
     }
 }

@@ -42,17 +42,7 @@ public interface MessageStore {
     /** Deletes the messages of the given channels from the given consumer groups. Completes with their IDs in ascending order; of a very large number, only with the latest. */
     CompletableFuture<List<Long>> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels);
 
-    /**
-     * Moves visible messages that have reached the maximum receive count to the dead-letter group; completes with their
-     * number.
-     */
-    CompletableFuture<Integer> deadLetter(
-            Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount);
-
-    /**
-     * Moves the MNS dead letters that are due to leave a queue or to arrive in it, and completes with their number.
-     * Does nothing for other queues. Claims and counts do this themselves.
-     */
+    /** See {@link MessageService#moveDueDeadLetters}. */
     CompletableFuture<Integer> moveDueDeadLetters(Queue queue);
 
     /**

@@ -27,6 +27,13 @@ public record Receipt(
         long sentAt,
         @Nullable String messageGroup) {
 
+    /** Whether this receive was the last one that the queue allows, so that the message is exhausted after it. */
+    public boolean isLastReceive(Queue queue) {
+        int limit =
+                queue.consumerGroup(consumerGroupId).map(queue::maxReceiveCount).orElse(0);
+        return limit > 0 && receiveCount >= limit;
+    }
+
     /** The receipt of a message sent with a delay, valid until the delay ends. */
     public static Receipt ofDelayed(Queue queue, NewMessage message, SentMessage sent) {
         long sentAt = sent.visibleAt() - message.delayMillis();

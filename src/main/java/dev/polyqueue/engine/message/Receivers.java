@@ -24,7 +24,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -49,7 +48,6 @@ public final class Receivers implements QueueListener {
 
     private final MessageStore store;
     private final QueueCache queues;
-    private final DeadLetterGuard guard;
     private final Wakeups wakeups;
     private final Clocks clocks;
     private final Executor executor;
@@ -68,7 +66,6 @@ public final class Receivers implements QueueListener {
             MessageStore store,
             DeliveryStore deliveryStore,
             QueueCache queues,
-            DeadLetterGuard guard,
             Wakeups wakeups,
             Alarms alarms,
             Clocks clocks,
@@ -76,7 +73,6 @@ public final class Receivers implements QueueListener {
             @Qualifier("applicationTaskExecutor") Executor executor) {
         this.store = store;
         this.queues = queues;
-        this.guard = guard;
         this.wakeups = wakeups;
         this.clocks = clocks;
         this.executor = executor;
@@ -149,12 +145,6 @@ public final class Receivers implements QueueListener {
         // A receive that looked up its queue before a purge may have arrived after it.
         all().filter(list -> list.size() > 0)
                 .forEach(list -> queues.cached(list.queue().key()).ifPresent(this::changed));
-        all().filter(list -> list.size() > 0
-                        && list.queue()
-                                .consumerGroup(list.key().consumerGroup())
-                                .orElseThrow()
-                                .isDeadLetterGroup())
-                .forEach(WaitList::wake);
         List<WaitList> waiting = all().filter(list -> list.size() > 0).toList();
         if (waiting.isEmpty()) {
             return;
@@ -289,13 +279,6 @@ public final class Receivers implements QueueListener {
     /** The requests that are waiting for an account's messages. */
     public List<Receive> waitingIn(String account) {
         return ofAccount(account).flatMap(list -> list.requests().stream()).toList();
-    }
-
-    /** Where a claim moves dead letters; null if it moves none. May block, like {@link DeadLetterTarget#of}. */
-    @Nullable
-    DeadLetterTarget deadLetterTarget(Queue queue, ConsumerGroup consumerGroup) {
-        DeadLetterTarget target = DeadLetterTarget.of(queue, consumerGroup, queues);
-        return target != null && guard.allows(queue, target.queue()) ? target : null;
     }
 
     private Collection<WaitList> listsOf(long queueId) {

@@ -244,7 +244,6 @@ final class WaitList {
                 chosen.stream().mapToInt(receiver -> receiver.request.limit()).toArray(),
                 first.maxBytes(),
                 first.visibilityTimeoutMillis(),
-                () -> context.receivers.deadLetterTarget(from, consumerGroup),
                 since);
     }
 
@@ -292,12 +291,6 @@ final class WaitList {
     /** The result has no entry for receivers that the claim did not get to. They stay due. */
     private void deliver(Claim ended, ClaimResult result) {
         List<List<Delivery>> deliveries = result.deliveriesByReceiver();
-        DeadLetterTarget target = result.target();
-        if (target != null && !result.deadLettered().isEmpty()) {
-            target.queue()
-                    .consumerGroup(target.consumerGroupId())
-                    .ifPresent(group -> context.receivers.wake(target.queue(), group, ended.startedAt));
-        }
         for (int i = 0; i < deliveries.size(); i++) {
             if (!deliveries.get(i).isEmpty()) {
                 answer(ended.receivers.get(i), deliveries.get(i));

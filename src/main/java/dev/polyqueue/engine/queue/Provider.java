@@ -23,15 +23,6 @@ public enum Provider {
         return this == AWS ? Api.SNS : queueApi();
     }
 
-    /**
-     * Whether a message moves to the dead-letter queue when its last visibility timeout ends, and becomes a new message
-     * there. That queue may then be of either kind. Otherwise the message moves when a receive finds it, and keeps its
-     * ID and its receive count.
-     */
-    public boolean deadLettersOnTimeout() {
-        return this == ALIBABA;
-    }
-
     /** Whether a receive from a FIFO queue gets only the first message of each message group. */
     public boolean receivesOnePerMessageGroup() {
         return this == ALIBABA;

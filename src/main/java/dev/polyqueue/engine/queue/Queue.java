@@ -73,8 +73,16 @@ public record Queue(
                 .findFirst();
     }
 
-    /** How often a message may be delivered to a consumer group with a dead-letter group; 0 for no limit. */
+    /** When its messages become dead letters. */
+    public DeadLetterPolicy deadLetterPolicy() {
+        return DeadLetterPolicy.of(key.provider());
+    }
+
+    /** How often a consumer group may receive a message; 0 for no limit, as in a dead-letter group. */
     public int maxReceiveCount(ConsumerGroup consumerGroup) {
+        if (consumerGroup.isDeadLetterGroup()) {
+            return 0;
+        }
         Integer own = consumerGroup.definition().maxReceiveCount();
         Redrive redrive = settings().redrive();
         return own != null ? own : redrive == null ? 0 : redrive.maxReceiveCount();
@@ -86,7 +94,7 @@ public record Queue(
 
     /** Whether its messages can be dead-lettered or redriven to the given queue of the same provider. */
     public boolean mayMoveTo(Queue other) {
-        return kind == other.kind || key.provider().deadLettersOnTimeout();
+        return kind == other.kind || deadLetterPolicy().createsNewMessage();
     }
 
     /** Returns the retention cutoff: messages sent at or before it have expired. Times are epoch milliseconds. */

@@ -4,7 +4,6 @@ import dev.polyqueue.engine.transaction.ChangeCounter;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -34,15 +33,18 @@ public class QueueLoader {
         return find(key);
     }
 
-    /** The queues that name a dead-letter queue, of the providers with {@link Provider#deadLettersOnTimeout}. */
+    /** The queues with the given policy that limit the receive count, for all consumer groups or for one. */
     @Transactional(readOnly = true)
-    public List<Queue> withDeadLettersOnTimeout() {
-        List<Provider> providers = Stream.of(Provider.values())
-                .filter(Provider::deadLettersOnTimeout)
-                .toList();
-        return repository.findByQueueKeyProviderInAndDeadLetterQueueNotNull(providers).stream()
+    public List<Queue> withReceiveLimit(DeadLetterPolicy policy) {
+        return repository.findWithReceiveLimit(policy.providers()).stream()
                 .map(this::detach)
                 .toList();
+    }
+
+    /** Like {@link #withReceiveLimit}, but in a new transaction. */
+    @Transactional(readOnly = true, propagation = Propagation.REQUIRES_NEW)
+    public List<Queue> withReceiveLimitSeparately(DeadLetterPolicy policy) {
+        return withReceiveLimit(policy);
     }
 
     /** A number that changes whenever a queue changes on any server. */

@@ -35,7 +35,12 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     List<QueueEntity> findAllByOrderById();
 
     @EntityGraph(attributePaths = "consumerGroups")
-    List<QueueEntity> findByQueueKeyProviderInAndDeadLetterQueueNotNull(List<Provider> providers);
+    @Query("""
+            select q from QueueEntity q
+            where q.queueKey.provider in :providers
+              and (q.maxReceiveCount > 0 or exists (select 1 from q.consumerGroups g where g.maxReceiveCount > 0))
+            """)
+    List<QueueEntity> findWithReceiveLimit(List<Provider> providers);
 
     /**
      * Lists the IDs of one page of queues, sorted by name.

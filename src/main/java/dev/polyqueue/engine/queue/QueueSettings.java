@@ -76,7 +76,7 @@ public record QueueSettings(
      *
      * @param deadLetterQueue name of the dead-letter queue, in the same provider, account and region; null for the
      *     dead-letter group of the consumer group
-     * @param maxReceiveCount deliveries allowed before the next receive moves the message; at least 1
+     * @param maxReceiveCount deliveries allowed, at least 1; {@link DeadLetterPolicy} says when the message then moves
      */
     public record Redrive(@Nullable String deadLetterQueue, int maxReceiveCount) {}
 }

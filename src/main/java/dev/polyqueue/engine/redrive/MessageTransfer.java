@@ -94,7 +94,7 @@ public class MessageTransfer {
         try (Reservation ignored = memory.tryReserve(bytes).orElseThrow(OverloadedException::new)) {
             if (messages.isEmpty()) {
                 moved = List.of();
-            } else if (source.key().provider().deadLettersOnTimeout()) {
+            } else if (source.deadLetterPolicy().createsNewMessage()) {
                 moved = moveToEitherKind(source, messages, destinations, now);
             } else if (source.isFifo()) {
                 moved = moveFifo(source, messages, destinations, now);

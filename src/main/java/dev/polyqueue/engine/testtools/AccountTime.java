@@ -100,10 +100,7 @@ public final class AccountTime {
     }
 
     private void moveDueDeadLetters(String account) {
-        query(() -> queues.ofAccount(account)).stream()
-                .filter(queue -> queue.key().provider().deadLettersOnTimeout()
-                        && queue.settings().redrive() != null)
-                .forEach(queue -> Futures.await(messages.deadLetterExhausted(queue, queue.primary())));
+        query(() -> queues.ofAccount(account)).forEach(queue -> Futures.await(messages.moveDueDeadLetters(queue)));
     }
 
     /** Freezes an account's clock. */

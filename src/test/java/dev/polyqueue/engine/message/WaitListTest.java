@@ -17,7 +17,6 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.queue.QueueSettings;
-import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.queue.Wakeups;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.testing.InMemoryMessageStore;
@@ -43,7 +42,6 @@ class WaitListTest {
 
     private static final QueueKey KEY = new QueueKey(Provider.AWS, "000000000000", "us-east-1", "orders");
     private static final int GROUP = 1;
-    private static final int SIDE = 2;
     private static final long TIMEOUT = 30_000;
     private static final long WAIT = 20_000;
 
@@ -53,15 +51,7 @@ class WaitListTest {
     private final QueueLoader queueStore = mock(QueueLoader.class);
     private final QueueCache queues = new QueueCache(queueStore);
     private final Receivers receivers = new Receivers(
-            store,
-            store,
-            queues,
-            (source, target) -> true,
-            Wakeups.NONE,
-            clock.alarms(),
-            clocks,
-            new MessageObserver() {},
-            Runnable::run);
+            store, store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {}, Runnable::run);
     private final MessageService messages = new MessageService(
             store, store, receivers, List.of(), queues, clocks, new MessageObserver() {}, Runnable::run);
     private final Queue queue = queue(1, PlainQueue.SETTINGS, consumerGroup(GROUP));
@@ -517,25 +507,6 @@ class WaitListTest {
             messages.send(queue, List.of(NewMessage.inChannel(bytes("b"), Attributes.NONE, red)));
             store.runClaims();
             assertThat(bodies(poll)).containsExactly("b");
-        }
-
-        @Test
-        void aLongPollOfADeadLetterQueueGetsAMessageWhenItMovesThere() {
-            QueueKey key = KEY.sibling("dead");
-            Queue dead =
-                    new Queue(2, key, QueueKind.STANDARD, queue.definition(), List.of(consumerGroup(SIDE)), 0, 0, 1);
-            when(queueStore.find(key)).thenReturn(Optional.of(dead));
-            Queue strict = queue(1, PlainQueue.withRedrive(new Redrive("dead", 1)), consumerGroup(GROUP));
-            messages.send(strict, List.of(message("a")));
-            var poll = receivers.add(new Receive(dead, dead.primary(), 1, TIMEOUT, WAIT, () -> true, null));
-            receivers.add(new Receive(strict, strict.primary(), 1, 1_000, 0, () -> true, null));
-            store.runClaims();
-            assertThat(poll).isNotDone();
-
-            clock.pass(1_000);
-            receivers.add(new Receive(strict, strict.primary(), 1, 1_000, 0, () -> true, null));
-            store.runClaims();
-            assertThat(bodies(poll)).containsExactly("a");
         }
     }
 

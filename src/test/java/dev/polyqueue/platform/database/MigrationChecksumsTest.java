@@ -16,7 +16,14 @@ import org.junit.jupiter.api.Test;
 class MigrationChecksumsTest {
 
     private static final Map<String, String> CHECKSUMS = Map.of(
-            "V1__baseline.sql", "581b3caf", "V2__functions.sql", "de332031", "V3__created_functions.sql", "c53ff8bf");
+            "V1__baseline.sql",
+            "581b3caf",
+            "V2__functions.sql",
+            "de332031",
+            "V3__created_functions.sql",
+            "c53ff8bf",
+            "V4__dead_letter_index.sql",
+            "fc4ed025");
 
     @Test
     void versionedMigrationsNeverChange() throws IOException {

@@ -13,7 +13,6 @@ import dev.polyqueue.api.aws.lambda.poll.Pollers;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.engine.concurrent.Deadline;
-import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -149,12 +148,6 @@ public final class UnfinishedWork {
             return messages.countInFlight(queue, group); // its consumer may use another server
         }
         MessageCounts counts = messages.counts(queue, group);
-        if (counts.visible() > 0) {
-            // OCI and MNS clients would find due dead letters in the dead-letter queue, but the engine moves them
-            // lazily.
-            Futures.await(messages.deadLetterExhausted(queue, group));
-            counts = messages.counts(queue, group);
-        }
         return counts.visible() + counts.delayed() + counts.inFlight() + duplicates.countDeletedByDuplicate(group.id());
     }
 

@@ -126,15 +126,13 @@ final class SourceFinder {
     }
 
     /**
-     * Moves the queues' due dead letters. OCI and MNS clients would already find them in the dead-letter queue, but the
-     * engine moves them lazily.
+     * Moves the queues' due dead letters, so that the history has them even if the engine's timer has not run yet.
      */
     void moveDueDeadLetters(List<? extends EventSource> sources) {
         sources.stream()
                 .flatMap(source -> source instanceof InQueue in ? Stream.of(in.queue()) : Stream.empty())
                 .distinct()
-                .forEach(queue -> queue.consumerGroups()
-                        .forEach(consumerGroup -> Futures.await(messages.deadLetterExhausted(queue, consumerGroup))));
+                .forEach(queue -> Futures.await(messages.moveDueDeadLetters(queue)));
     }
 
     /** Whether the source dead-letters messages that are received too often. */

@@ -129,9 +129,14 @@ final class FaultyDeliveryStore implements DeliveryStore {
     }
 
     @Override
-    public MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        MessageCounts counts = store.count(queue, consumerGroup, channel);
-        return duplicates.isEmpty() ? counts : duplicates.addTo(counts, consumerGroup.id(), channel);
+    public List<MessageCounts> count(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel) {
+        List<MessageCounts> counts = store.count(queue, consumerGroups, channel);
+        return duplicates.isEmpty()
+                ? counts
+                : IntStream.range(0, counts.size())
+                        .mapToObj(i -> duplicates.addTo(
+                                counts.get(i), consumerGroups.get(i).id(), channel))
+                        .toList();
     }
 
     @Override

@@ -145,7 +145,6 @@ final class LateMessages {
                 new int[] {1},
                 request.maxBytes(),
                 HIDDEN.toMillis(),
-                request.deadLetters(),
                 request.visibleSince());
     }
 

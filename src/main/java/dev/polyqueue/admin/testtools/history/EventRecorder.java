@@ -189,8 +189,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         List<LoggedEvent> events = new ArrayList<>();
         for (int i = 0; i < ids.size(); i++) {
             long id = ids.get(i);
-            LoggedMessage arrived =
-                    new LoggedMessage(newIds.get(i), 0, target.onTimeout() ? id : 0, "", null, Attributes.NONE);
+            LoggedMessage arrived = new LoggedMessage(
+                    newIds.get(i), 0, queue.deadLetterPolicy().createsNewMessage() ? id : 0, "", null, Attributes.NONE);
             events.add(new LoggedEvent(EventType.DEAD_LETTERED, now, source, new LoggedMessage(id)));
             events.add(new LoggedEvent(EventType.SENT, now, destination, arrived, now, 0, ""));
         }

@@ -6,7 +6,6 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.RequestReader;
-import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
@@ -183,7 +182,6 @@ public class MnsMessageService {
 
     /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */
     public List<PeekedMessage> peek(Queue queue, int limit) {
-        Futures.await(messages.deadLetterExhausted(queue, queue.primary()));
         List<PeekedMessage> found = queries.peek(queue, queue.primary(), limit).stream()
                 .map(PeekedMessage::of)
                 .toList();

@@ -5,7 +5,6 @@ import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueueDirectory;
-import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
@@ -18,10 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-/**
- * Reports a consumer group's message statistics and channels. Messages that have reached their delivery limit are moved
- * to the dead letters first, as the next receive would.
- */
+/** Reports a consumer group's message statistics and channels. */
 @Service
 class OciStatsService {
 
@@ -42,16 +38,15 @@ class OciStatsService {
         Queue queue = source.engineQueue();
         ConsumerGroup consumerGroup = source.engineConsumerGroup();
         Channel channel = channelId == null ? null : Channel.named(channelId);
-        Futures.await(messages.deadLetterExhausted(queue, consumerGroup));
-        Stats stats = count(queue, consumerGroup, channel);
-        Stats dlq = queue.deadLetterGroup(consumerGroup)
-                .map(deadLetters -> count(queue, deadLetters, channel))
-                .orElse(Stats.NONE);
+        ConsumerGroup deadLetters = queue.deadLetterGroup(consumerGroup).orElse(null);
+        List<ConsumerGroup> groups = deadLetters == null ? List.of(consumerGroup) : List.of(consumerGroup, deadLetters);
+        List<MessageCounts> counts = messages.countEach(queue, groups, channel);
+        Stats stats = withSize(counts.get(0), queue, consumerGroup, channel);
+        Stats dlq = deadLetters == null ? Stats.NONE : withSize(counts.get(1), queue, deadLetters, channel);
         return new QueueStats(stats, dlq, channelId, consumerGroupId);
     }
 
-    private Stats count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        MessageCounts counts = messages.counts(queue, consumerGroup, channel);
+    private Stats withSize(MessageCounts counts, Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return new Stats(
                 counts.visible() + counts.delayed(), counts.inFlight(), queries.size(queue, consumerGroup, channel));
     }
@@ -66,7 +61,6 @@ class OciStatsService {
             OciCaller caller) {
         String after = page == null ? null : lastChannel(page);
         OciConsumerGroup source = directory.openConsumerGroup(queueId, consumerGroupId, caller);
-        Futures.await(messages.deadLetterExhausted(source.engineQueue(), source.engineConsumerGroup()));
         List<String> rest = queries.channels(source.engineQueue(), source.engineConsumerGroup()).stream()
                 .filter(name -> channelFilter == null || channelFilter.equals(name))
                 .dropWhile(name -> after != null && compare(name, after) <= 0)

@@ -57,9 +57,7 @@ class OciPurgeService {
         OciQueue target = directory.queue(queueId, caller);
         Predicate<String> names = consumerGroupNames(target, details.consumerGroupId());
         Predicate<ConsumerGroup> chosen = consumerGroup -> details.purgeType().includes(consumerGroup, names);
-        if (details.purgeType() != PurgeType.BOTH) {
-            moveExhaustedToDeadLetters(target.engineQueue(), names);
-        }
+        Futures.await(messages.moveDueDeadLetters(target.engineQueue())); // they no longer count as normal messages
         Work work = workRequests.accept(target.account(), OperationType.PURGE_QUEUE);
         if (details.channelIds() == null) {
             transactions.call(() -> {
@@ -94,12 +92,5 @@ class OciPurgeService {
                 .map(found -> found.engineConsumerGroup().name())
                 .orElseThrow(() -> OciErrors.relatedNotFound("consumer group " + id));
         return chosen::equals;
-    }
-
-    /** Moves messages that have reached their delivery limit to the dead letters, as the next receive would. */
-    private void moveExhaustedToDeadLetters(Queue queue, Predicate<String> names) {
-        queue.consumerGroups().stream()
-                .filter(consumerGroup -> names.test(consumerGroup.name()))
-                .forEach(consumerGroup -> Futures.await(messages.deadLetterExhausted(queue, consumerGroup)));
     }
 }

@@ -2,11 +2,8 @@ package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
-import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.deadletter.MovedDeadLetters;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,10 +20,6 @@ final class ClaimJob extends MessageJob<ClaimResult> {
     private final Consumer<ClaimResult> onCommit;
     private final MessageObserver observer;
     private @Nullable ClaimRequest request;
-
-    /** The MNS dead letters that were moved before the claim in the current attempt; null for other queues. */
-    @Nullable
-    MovedDeadLetters movedBefore;
 
     ClaimJob(
             long queueId,
@@ -55,7 +48,7 @@ final class ClaimJob extends MessageJob<ClaimResult> {
     /** Sets the result, and reserves memory for its messages until the receivers have them. */
     void claimed(ClaimResult result, MemoryBudget memory) {
         hold(memory.reserve(result.bytes()));
-        setResult(movedBefore == null ? result : result.afterMoving(movedBefore.ids()));
+        setResult(result);
     }
 
     @Override
@@ -68,13 +61,6 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         ClaimResult result = result();
         if (!result.expired().isEmpty()) {
             observer.expired(queueId, result.expired());
-        }
-        DeadLetterTarget target = result.target();
-        List<Long> ids = result.deadLettered();
-        if (movedBefore != null) {
-            movedBefore.report(observer);
-        } else if (request != null && target != null && !ids.isEmpty()) {
-            observer.deadLettered(request.queue(), request.consumerGroup(), target, ids, ids);
         }
         onCommit.accept(result);
     }

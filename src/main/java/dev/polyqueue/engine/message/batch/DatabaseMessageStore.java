@@ -1,12 +1,10 @@
 package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.Attempt;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
-import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -20,6 +18,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.message.deadletter.DueDeadLetterService;
 import dev.polyqueue.engine.message.fifo.ReceiveAttempts;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
@@ -28,7 +27,6 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.transaction.BatchExecutor;
-import dev.polyqueue.engine.transaction.CommitOrder;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,16 +50,13 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private static final Executor MEMORY_PAUSE =
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
-    private static final int MAX_DEAD_LETTERS_PER_STEP = 1_000;
-
     private final BatchExecutor<MessageJob<?>> writer;
     private final StandardMessages standard;
     private final MessageQueryService queries;
     private final ReceiveAttempts attempts;
     private final DeliveryRepository deliveries;
-    private final DueDeadLetters dueDeadLetters;
+    private final DueDeadLetterService dueDeadLetters;
     private final TransactionExecutor longTransactions;
-    private final CommitOrder commitOrder;
     private final MessageObserver observer;
     private final MemoryBudget memory;
     private final Clocks clocks;
@@ -72,9 +67,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             MessageQueryService queries,
             ReceiveAttempts attempts,
             DeliveryRepository deliveries,
-            DueDeadLetters dueDeadLetters,
+            DueDeadLetterService dueDeadLetters,
             TransactionExecutor longTransactions,
-            CommitOrder commitOrder,
             MessageObserver observer,
             MemoryBudget memory,
             Clocks clocks) {
@@ -85,7 +79,6 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.deliveries = deliveries;
         this.dueDeadLetters = dueDeadLetters;
         this.longTransactions = longTransactions;
-        this.commitOrder = commitOrder;
         this.observer = observer;
         this.memory = memory;
         this.clocks = clocks;
@@ -101,26 +94,13 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         return memory.whileReserved(job.memory(), () -> submit(job));
     }
 
-    /**
-     * Before a claim on a dead-letter group, or on an MNS queue, moves the dead letters that are due to arrive there.
-     */
     @Override
     public CompletableFuture<ClaimResult> claim(
             Queue queue,
             ConsumerGroup consumerGroup,
             Supplier<@Nullable ClaimRequest> request,
             Consumer<ClaimResult> onCommit) {
-        Supplier<ClaimJob> job = () -> new ClaimJob(queue.id(), request, onCommit, observer);
-        ConsumerGroup source = consumerGroup.deadLettersOf() == null
-                ? null
-                : queue.consumerGroup(consumerGroup.deadLettersOf()).orElse(null);
-        if (source != null && queue.maxReceiveCount(source) > 0) {
-            return deadLetterSome(queue, source, consumerGroup, queue.maxReceiveCount(source))
-                    .thenCompose(moved -> claimWhenMemoryIsFree(job, MEMORY_ATTEMPTS));
-        } else if (queue.key().provider().deadLettersOnTimeout()) {
-            return dueDeadLetters.moveSomeTo(queue).thenCompose(moved -> claimWhenMemoryIsFree(job, MEMORY_ATTEMPTS));
-        }
-        return claimWhenMemoryIsFree(job, MEMORY_ATTEMPTS);
+        return claimWhenMemoryIsFree(() -> new ClaimJob(queue.id(), request, onCommit, observer), MEMORY_ATTEMPTS);
     }
 
     /** Submits a claim, and tries again after a pause if the memory budget had no room for the next message. */
@@ -180,36 +160,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<Integer> deadLetter(
-            Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
-        return deadLetterSome(queue, consumerGroup, deadLetterGroup, maxReceiveCount)
-                .thenCompose(moved -> moved < MAX_DEAD_LETTERS_PER_STEP
-                        ? CompletableFuture.completedFuture(moved)
-                        : deadLetter(queue, consumerGroup, deadLetterGroup, maxReceiveCount)
-                                .thenApply(more -> moved + more));
-    }
-
-    @Override
     public CompletableFuture<Integer> moveDueDeadLetters(Queue queue) {
-        return dueDeadLetters.moveFromAndTo(queue);
-    }
-
-    private CompletableFuture<Integer> deadLetterSome(
-            Queue queue, ConsumerGroup consumerGroup, ConsumerGroup deadLetterGroup, int maxReceiveCount) {
-        return longTransactions.submit(() -> {
-            List<Long> moved = deliveries.moveExhausted(
-                    queue,
-                    consumerGroup.id(),
-                    deadLetterGroup.id(),
-                    maxReceiveCount,
-                    clocks.now(queue.account()),
-                    MAX_DEAD_LETTERS_PER_STEP);
-            if (!moved.isEmpty()) {
-                DeadLetterTarget target = new DeadLetterTarget(queue, deadLetterGroup.id(), maxReceiveCount, null);
-                commitOrder.afterCommit(() -> observer.deadLettered(queue, consumerGroup, target, moved, moved));
-            }
-            return moved.size();
-        });
+        return dueDeadLetters.moveDue(queue);
     }
 
     @Override
@@ -218,9 +170,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        Futures.await(moveDueDeadLetters(queue));
-        return queries.count(queue, consumerGroup, channel);
+    public List<MessageCounts> count(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel) {
+        return queries.count(queue, consumerGroups, channel);
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.polyqueue.engine.message.batch;
 import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
-import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.JointWrite;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
@@ -12,8 +11,6 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.deadletter.DeadLetterMover;
-import dev.polyqueue.engine.message.deadletter.DeadLetterRoute;
-import dev.polyqueue.engine.message.deadletter.MovedDeadLetters;
 import dev.polyqueue.engine.message.fifo.FifoMessages;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks;
 import dev.polyqueue.engine.message.standard.StandardMessages;
@@ -34,7 +31,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -85,20 +81,18 @@ class MessageBatchService {
         lockTimeout.applyTo(batch);
         List<SendJob> sends = batch.jobs(SendJob.class);
         List<SettleJob> settles = batch.jobs(SettleJob.class);
-        List<DeadLetterJob> moves = batch.jobs(DeadLetterJob.class);
         commitOrder.afterCommit(() -> Stream.of(
-                        sends,
-                        filter(settles, job -> !job.deletes()),
-                        filter(settles, SettleJob::deletes),
-                        moves,
-                        batch.jobs(ClaimJob.class))
+                        sends, filter(settles, job -> !job.deletes()), filter(settles, SettleJob::deletes))
                 .flatMap(List::stream)
                 .forEach(MessageJob::report));
 
         write(sends, settles);
         batch.jobs(CallbackJob.class).forEach(CallbackJob::run);
-        moves.forEach(DeadLetterJob::run);
-        claim(batch.jobs(ClaimJob.class));
+        List<ClaimJob> claims = batch.jobs(ClaimJob.class);
+        claim(claims);
+        if (!claims.isEmpty()) { // only now, because the dead letters that they have received must be reported first
+            commitOrder.afterCommit(() -> claims.forEach(ClaimJob::report));
+        }
     }
 
     private void write(List<SendJob> sends, List<SettleJob> settles) {
@@ -202,7 +196,7 @@ class MessageBatchService {
             return;
         }
         Times times = clocks.times();
-        wanted.forEach(job -> job.movedBefore = moveDueDeadLetters(job.requiredRequest(), times));
+        wanted.forEach(job -> deadLetters.moveDueInto(job.requiredRequest(), times));
         try (Reservation readable = memory.reserveForClaims()) {
             ClaimBudget budget = new ClaimBudget(readable.bytes());
             List<ClaimJob> onStandard =
@@ -220,20 +214,6 @@ class MessageBatchService {
                 job.claimed(result, memory);
             }
         }
-    }
-
-    /**
-     * Moves the due dead letters of an MNS queue. Returns null for other queues, and if there is no dead-letter queue.
-     */
-    private @Nullable MovedDeadLetters moveDueDeadLetters(ClaimRequest request, Times times) {
-        DeadLetterTarget target = request.queue().key().provider().deadLettersOnTimeout()
-                ? request.deadLetters().get()
-                : null;
-        return target == null
-                ? null
-                : deadLetters.moveBeforeClaim(
-                        new DeadLetterRoute(request.queue(), target),
-                        times.of(request.queue().account()));
     }
 
     private static <J> List<J> filter(Collection<J> all, Predicate<J> condition) {

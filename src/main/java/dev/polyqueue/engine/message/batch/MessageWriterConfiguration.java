@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.message.MessageWriter;
 import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import org.springframework.beans.factory.annotation.Value;
@@ -23,5 +24,14 @@ class MessageWriterConfiguration {
                 timeouts,
                 distribution::isReachable,
                 batch -> distribution.onAnyNode(() -> service.execute(batch)));
+    }
+
+    @Bean
+    MessageWriter statementWriter(BatchExecutor<MessageJob<?>> executor) {
+        return (queueId, statements) -> {
+            CallbackJob<Integer> job = new CallbackJob<>(queueId, self -> statements.getAsInt());
+            executor.submit(job);
+            return job.future();
+        };
     }
 }

@@ -1,161 +1,242 @@
 package dev.polyqueue.engine.message.deadletter;
 
-import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.DeadLetterRoute;
+import dev.polyqueue.engine.message.DeadLetterSink;
 import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.ExhaustedMessage;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.deadletter.DeadLetterRepository.NextDue;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
 import dev.polyqueue.engine.message.fifo.FifoKey;
-import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.fifo.NewFifoDelivery;
 import dev.polyqueue.engine.message.standard.DeliveryKey;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
-import dev.polyqueue.engine.message.standard.DeliveryRow;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.DeadLetterPolicy;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks.Times;
 import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.transaction.CommitOrder;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
-/** Moves the dead letters of providers with {@link Provider#deadLettersOnTimeout}, in the caller's transaction. */
+/**
+ * Moves the dead letters of all APIs, as their queue's {@link DeadLetterPolicy} says. It works in the writer's
+ * transaction and never waits for a lock. After the commit, it reports the move and wakes the receivers.
+ *
+ * <p>Every move ends in {@link #move}, which is reached in three ways:
+ *
+ * <ul>
+ *   <li>A claim hands over the exhausted messages that it meets. For SQS, that is the only way.
+ *   <li>Before a claim on the target, {@link #moveDueInto} fetches the messages that are due.
+ *   <li>{@link DueDeadLetterService} calls {@link #moveDue} when messages become due, and before a read.
+ * </ul>
+ */
 @Component
-public class DeadLetterMover {
+public class DeadLetterMover implements DeadLetterSink {
 
-    private static final int MAX_PER_STEP = 64;
+    /** No index finds a FIFO queue's due messages, and a claim must not hold up the writer with a long search. */
+    private static final int MESSAGE_GROUPS_BEFORE_CLAIM = 10_000;
 
-    /** The number of message groups that a claim on a FIFO queue looks at. */
-    private static final int MESSAGE_GROUPS_OF_A_CLAIM = 256;
-
+    private final DeadLetterRouter router;
     private final DeadLetterRepository repository;
     private final DeliveryRepository standard;
     private final FifoDeliveryRepository fifo;
     private final MessageGroupRepository messageGroups;
+    private final Shards shards;
     private final UniqueIds ids;
     private final MemoryBudget memory;
+    private final CommitOrder commitOrder;
     private final Map<Provider, DeadLetterFormat> formats;
+    private final Supplier<MessageObserver> observer;
+    private final Supplier<Receivers> receivers;
 
+    /** The observer and the receivers are looked up lazily, because they depend on the writer, which uses this class. */
     DeadLetterMover(
+            DeadLetterRouter router,
             DeadLetterRepository repository,
             DeliveryRepository standard,
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
+            Shards shards,
             UniqueIds ids,
             MemoryBudget memory,
-            List<DeadLetterFormat> formats) {
+            CommitOrder commitOrder,
+            List<DeadLetterFormat> formats,
+            ObjectProvider<MessageObserver> observer,
+            ObjectProvider<Receivers> receivers) {
+        this.router = router;
         this.repository = repository;
         this.standard = standard;
         this.fifo = fifo;
         this.messageGroups = messageGroups;
+        this.shards = shards;
         this.ids = ids;
         this.memory = memory;
+        this.commitOrder = commitOrder;
         this.formats = formats.stream().collect(Collectors.toMap(DeadLetterFormat::provider, format -> format));
+        this.observer = SingletonSupplier.of(observer::getObject);
+        this.receivers = SingletonSupplier.of(receivers::getObject);
     }
 
-    /** The routes on which a dead letter is due. Changes nothing. */
-    public List<DeadLetterRoute> withDue(Shard<DeadLetterRoute> routes, Times times) {
-        return repository.withDue(routes, times);
+    @Override
+    public @Nullable DeadLetterRoute route(Queue queue, ConsumerGroup consumerGroup) {
+        return router.from(queue, consumerGroup);
     }
 
     /**
-     * Moves some of the dead letters that are due. It never waits: while another transaction has locked the target, it
-     * moves none.
+     * Moves enough due messages into a consumer group for the claim that follows.
+     *
+     * <p>On Citus, the sources may be on other workers. Nothing is locked there unless a message is due, so an idle
+     * claim needs no two-phase commit.
      */
-    public MovedDeadLetters moveSome(DeadLetterRoute route, long now) {
-        return move(route, now, Integer.MAX_VALUE);
-    }
-
-    /** Like {@link #moveSome}, but may leave those that the next claim would not reach. */
-    public MovedDeadLetters moveBeforeClaim(DeadLetterRoute route, long now) {
-        return move(route, now, MESSAGE_GROUPS_OF_A_CLAIM);
-    }
-
-    /** The messages pass through this server's memory, so a step reads no more than a claim may. */
-    private MovedDeadLetters move(DeadLetterRoute route, long now, int lookAhead) {
-        try (Reservation readable = memory.reserveForClaims()) {
-            return route.source().isFifo()
-                    ? moveHeads(route, now, readable.bytes(), lookAhead)
-                    : moveDeliveries(route, now, readable.bytes());
-        }
-    }
-
-    private MovedDeadLetters moveDeliveries(DeadLetterRoute route, long now, long maxBytes) {
-        List<DeliveryRow> due = repository.lockDue(route, now, MAX_PER_STEP, maxBytes).stream()
-                .sorted(Comparator.comparingLong(DeliveryRow::visibleAt).thenComparingLong(DeliveryRow::id))
+    public void moveDueInto(ClaimRequest claim, Times times) {
+        List<DeadLetterRoute> routes = router.timedInto(claim.queue(), claim.consumerGroup());
+        List<NextDue> due = shards.split(routes, route -> route.source().id()).stream()
+                .flatMap(shard -> repository.nextDue(shard, times, 0, MESSAGE_GROUPS_BEFORE_CLAIM).stream())
                 .toList();
-        MovedDeadLetters moved =
-                addToTarget(route, due.stream().map(DeliveryRow::message).toList(), now);
-        if (!moved.ids().isEmpty()) {
-            int from = route.source().primary().id();
-            standard.delete(due.stream()
-                    .map(row -> new DeliveryKey(
-                            route.source().id(), from, row.bucket(), row.visibleAt(), row.id(), row.receiveCount()))
-                    .toList());
+        long now = times.of(claim.queue().account());
+        for (int i = 0, moved = 0; i < due.size() && moved < claim.total(); i++) {
+            moved += moveDue(due.get(i).route(), now, MESSAGE_GROUPS_BEFORE_CLAIM);
         }
-        return moved;
     }
 
-    private MovedDeadLetters moveHeads(DeadLetterRoute route, long now, long maxBytes, int lookAhead) {
-        List<FifoRow> due = repository.lockDueHeads(route, now, MAX_PER_STEP, maxBytes, lookAhead);
-        MovedDeadLetters moved =
-                addToTarget(route, due.stream().map(FifoRow::message).toList(), now);
-        if (!moved.ids().isEmpty()) {
-            fifo.remove(due.stream()
-                    .map(row -> FifoKey.of(route.source(), row.messageGroup(), row.sequence()))
-                    .toList());
-            messageGroups.updateHeads(
-                    due.stream()
-                            .map(row -> MessageGroupKey.of(route.source(), row.messageGroup()))
-                            .toList(),
-                    now);
+    /**
+     * Moves a route's due messages, at most as many as a claim would, and returns their number.
+     *
+     * @param maxMessageGroups how many of a FIFO queue's ready message groups to look at
+     */
+    int moveDue(DeadLetterRoute route, long now, int maxMessageGroups) {
+        try (Reservation readable = memory.reserveForClaims()) {
+            long maxBytes = route.passesThroughMemory() ? readable.bytes() : Long.MAX_VALUE;
+            List<ExhaustedMessage> due = firstWithin(
+                    maxBytes, repository.lockDue(route, now, ClaimResult.MAX_REMOVALS, maxBytes, maxMessageGroups));
+            if (due.isEmpty() || move(route, due, now) != LockResult.LOCKED) {
+                return 0;
+            }
+            if (route.source().isFifo()) {
+                messageGroups.updateHeads(
+                        due.stream()
+                                .map(message -> MessageGroupKey.of(route.source(), message.messageGroup()))
+                                .toList(),
+                        now);
+            }
+            return due.size();
         }
-        return moved;
     }
 
-    /** Adds all messages or none. */
-    private MovedDeadLetters addToTarget(DeadLetterRoute route, List<Message> messages, long now) {
+    private static List<ExhaustedMessage> firstWithin(long maxBytes, List<ExhaustedMessage> messages) {
+        int count = 0;
+        long bytes = 0;
+        while (count < messages.size()
+                && bytes < ClaimResult.MAX_REMOVED_BYTES
+                && messages.get(count).bytes() <= maxBytes - bytes) {
+            bytes += messages.get(count++).bytes();
+        }
+        return messages.subList(0, count);
+    }
+
+    @Override
+    public LockResult move(DeadLetterRoute route, List<ExhaustedMessage> messages, long now) {
+        LockResult target = route.policy().createsNewMessage()
+                ? moveAsNewMessages(route, messages, now)
+                : moveUnchanged(route, messages, now);
+        // The target was probably purged and has a new ID, which this server is about to learn. A due message is a dead
+        // letter already, so it must neither be delivered again nor expire meanwhile.
+        return target == LockResult.GONE && route.policy().movesOnTimeout() ? LockResult.BUSY : target;
+    }
+
+    private LockResult moveUnchanged(DeadLetterRoute route, List<ExhaustedMessage> messages, long now) {
         DeadLetterTarget target = route.target();
+        LockResult lock = tryLock(target, messages.stream().map(ExhaustedMessage::messageGroup));
+        if (lock != LockResult.LOCKED) {
+            return lock;
+        }
+        if (route.source().isFifo()) {
+            fifo.append(fifo.remove(fifoKeys(route, messages)).stream()
+                    .map(row -> NewFifoDelivery.deadLetter(row, target, now))
+                    .toList());
+        } else {
+            standard.deadLetter(deliveryKeys(route, messages), target, now);
+        }
+        List<Long> sameIds = messages.stream().map(ExhaustedMessage::id).toList();
+        announce(route, sameIds, sameIds, now);
+        return lock;
+    }
+
+    private LockResult moveAsNewMessages(DeadLetterRoute route, List<ExhaustedMessage> messages, long now) {
+        DeadLetterTarget target = route.target();
+        List<Message> originals = repository.read(route, messages);
         List<IncomingMessage> incoming = new ArrayList<>();
-        for (Message message : messages) {
+        for (Message message : originals) {
             NewMessage deadLetter = format(target.queue()).deadLetter(message, route.source(), target.queue());
             incoming.add(
                     new IncomingMessage(target.queue(), deadLetter, ids.next(), message.sentAt(), target.source()));
         }
-        if (incoming.isEmpty() || tryLock(target, incoming) != LockResult.LOCKED) {
-            return MovedDeadLetters.none(route);
+        LockResult lock = tryLock(
+                target, incoming.stream().map(each -> each.messageGroup().name()));
+        if (lock != LockResult.LOCKED) {
+            return lock;
+        }
+        if (route.source().isFifo()) {
+            fifo.delete(fifoKeys(route, messages));
+        } else {
+            standard.delete(deliveryKeys(route, messages));
         }
         add(incoming, now);
-        return new MovedDeadLetters(
+        announce(
                 route,
-                messages.stream().map(Message::id).toList(),
-                incoming.stream().map(IncomingMessage::id).toList());
+                originals.stream().map(Message::id).toList(),
+                incoming.stream().map(IncomingMessage::id).toList(),
+                now);
+        return lock;
     }
 
-    private LockResult tryLock(DeadLetterTarget target, List<IncomingMessage> incoming) {
+    /** @param messageGroupNames used only if the target is a FIFO queue */
+    private LockResult tryLock(DeadLetterTarget target, Stream<String> messageGroupNames) {
         return target.queue().isFifo()
-                ? messageGroups.tryLock(
-                        target,
-                        incoming.stream()
-                                .map(each -> each.messageGroup().name())
-                                .collect(Collectors.toSet()))
+                ? messageGroups.tryLock(target, messageGroupNames.collect(Collectors.toSet()))
                 : standard.tryLock(target);
     }
 
+    private void announce(DeadLetterRoute route, List<Long> formerIds, List<Long> newIds, long now) {
+        commitOrder.afterCommit(() -> {
+            DeadLetterTarget target = route.target();
+            observer.get().deadLettered(route.source(), route.consumerGroup(), target, formerIds, newIds);
+            receivers.get().wake(target.queue(), target.consumerGroup(), now);
+            if (route.source().isFifo()) { // the messages behind them are no longer blocked
+                receivers.get().wake(route.source(), route.consumerGroup(), now);
+            }
+        });
+    }
+
     /**
-     * Adds messages from a dead-letter queue to their destinations, as newly sent. The caller must have locked the
-     * destinations against a purge.
+     * Adds messages from a dead-letter queue to their destinations, for a policy that {@linkplain
+     * DeadLetterPolicy#createsNewMessage creates new messages}. It works in the caller's transaction, which must lock
+     * the destinations against a purge.
      */
     public List<Moved> redrive(List<Message> messages, Function<Message, Queue> destinations, long now) {
         List<IncomingMessage> incoming = new ArrayList<>();
@@ -188,5 +269,24 @@ public class DeadLetterMover {
 
     private DeadLetterFormat format(Queue queue) {
         return Objects.requireNonNull(formats.get(queue.key().provider()));
+    }
+
+    private static List<FifoKey> fifoKeys(DeadLetterRoute route, List<ExhaustedMessage> messages) {
+        return messages.stream()
+                .map(message -> new FifoKey(
+                        route.source().id(), route.consumerGroup().id(), message.messageGroup(), message.sequence()))
+                .toList();
+    }
+
+    private static List<DeliveryKey> deliveryKeys(DeadLetterRoute route, List<ExhaustedMessage> messages) {
+        return messages.stream()
+                .map(message -> new DeliveryKey(
+                        route.source().id(),
+                        route.consumerGroup().id(),
+                        message.bucket(),
+                        message.visibleAt(),
+                        message.id(),
+                        DeliveryKey.ANY_COUNT))
+                .toList();
     }
 }

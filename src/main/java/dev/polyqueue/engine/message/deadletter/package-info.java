@@ -1,5 +1,6 @@
 /**
- * Dead letters that move when their last visibility timeout ends, and arrive as new messages, as those of MNS do.
+ * Moves dead letters. {@link dev.polyqueue.engine.queue.DeadLetterPolicy} says when a message becomes one in each API,
+ * and {@link dev.polyqueue.engine.message.deadletter.DeadLetterMover} does every move.
  */
 @NullMarked
 package dev.polyqueue.engine.message.deadletter;

@@ -3,8 +3,10 @@ package dev.polyqueue.engine.message.fifo;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
-import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.DeadLetterRoute;
+import dev.polyqueue.engine.message.DeadLetterSink;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.ExhaustedMessage;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks.Scan;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
@@ -16,14 +18,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One claim on a FIFO queue. From each message group, it takes the messages before the first hidden one, or in MNS only
  * the first message. They all go to the same receiver, which continues with the next message group if it wants more. On
- * the way, the claim deletes expired messages, and moves those that were received too often to the dead-letter queue.
+ * the way, the claim deletes expired messages, and hands those that were received too often to the
+ * {@link DeadLetterSink}.
  */
 final class FifoClaim {
 
@@ -31,29 +33,32 @@ final class FifoClaim {
 
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
+    private final DeadLetterSink deadLetters;
     private final ClaimRequest request;
     private final long now;
     private final long hiddenUntil;
     private final long maxBytes;
     private final long maxMessageBytes;
-    private @Nullable DeadLetterTarget target;
+    private @Nullable DeadLetterRoute route;
     private boolean targetBusy;
 
     FifoClaim(
             FifoDeliveryRepository deliveries,
             MessageGroupRepository messageGroups,
+            DeadLetterSink deadLetters,
             ClaimRequest request,
             long now,
             long maxBytes,
             long maxMessageBytes) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
+        this.deadLetters = deadLetters;
         this.request = request;
         this.now = now;
         this.hiddenUntil = now + request.visibilityTimeoutMillis();
         this.maxBytes = maxBytes;
         this.maxMessageBytes = maxMessageBytes;
-        this.target = request.deadLetters().get();
+        this.route = deadLetters.route(request.queue(), request.consumerGroup());
     }
 
     ClaimResult run(Scan scan) {
@@ -71,10 +76,9 @@ final class FifoClaim {
             ready = messageGroups.lockReady(request, scan, now, MAX_MESSAGE_GROUPS);
             heads = deliveries.heads(request, ready, perMessageGroup + ClaimResult.MAX_REMOVALS / ready.size());
         }
-        lockTarget(heads);
         Plan plan = new Plan(ready, heads);
-        if (!plan.exhausted.isEmpty()) {
-            deadLetter(plan.exhausted);
+        if (!plan.exhausted.isEmpty() && !deadLetter(plan.exhausted)) {
+            plan = new Plan(ready, heads);
         }
         deliveries.delete(keys(plan.expired));
         List<List<Delivery>> deliveriesByReceiver = claim(plan);
@@ -82,29 +86,21 @@ final class FifoClaim {
         while (!plan.stopped() && deliveriesByReceiver.size() < request.limits().length) {
             deliveriesByReceiver.add(List.of());
         }
-        return new ClaimResult(deliveriesByReceiver, plan.bytes, ids(plan.expired), ids(plan.exhausted), target);
+        return new ClaimResult(deliveriesByReceiver, plan.bytes, ids(plan.expired), plan.exhausted.size());
     }
 
-    private void lockTarget(List<Head> heads) {
-        Set<String> names = heads.stream()
-                .filter(this::isExhausted)
-                .map(head -> head.key().messageGroup())
-                .collect(Collectors.toSet());
-        if (target == null || names.isEmpty()) {
-            return;
-        }
-        LockResult result = target.onTimeout() ? LockResult.BUSY : messageGroups.tryLock(target, names);
-        targetBusy = result == LockResult.BUSY;
-        if (result == LockResult.GONE) {
-            target = null; // so the messages are delivered instead
-        }
-    }
-
-    private void deadLetter(List<Head> exhausted) {
-        List<NewFifoDelivery> rows = deliveries.remove(keys(exhausted)).stream()
-                .map(row -> NewFifoDelivery.deadLetter(row, Objects.requireNonNull(target), now))
+    /** Returns whether the messages have moved. If not, it records why, for the next plan. */
+    private boolean deadLetter(List<Head> exhausted) {
+        List<ExhaustedMessage> messages = exhausted.stream()
+                .map(head -> ExhaustedMessage.fifo(
+                        head.id(), head.key().messageGroup(), head.key().sequence(), head.visibleAt(), head.bytes()))
                 .toList();
-        deliveries.append(rows);
+        LockResult target = deadLetters.move(Objects.requireNonNull(route), messages, now);
+        targetBusy = target == LockResult.BUSY;
+        if (target == LockResult.GONE) {
+            route = null; // so the messages are delivered instead
+        }
+        return target == LockResult.LOCKED;
     }
 
     private List<List<Delivery>> claim(Plan plan) {
@@ -129,11 +125,13 @@ final class FifoClaim {
     }
 
     private boolean isExpired(Head head) {
-        return request.isExpired(target, head.sentAt(), head.visibleAt(), head.receives(), now);
+        return request.isExpired(route, head.sentAt(), head.visibleAt(), head.receives(), now);
     }
 
     private boolean isExhausted(Head head) {
-        return target != null && head.visibleAt() <= now && head.receives() >= target.maxReceiveCount();
+        return route != null
+                && head.visibleAt() <= now
+                && head.receives() >= route.target().maxReceiveCount();
     }
 
     private boolean isTooLarge(Head head) {

@@ -365,7 +365,7 @@ public class FifoDeliveryRepository {
     }
 
     /** Deletes messages, in flight or not, without reading them. */
-    void delete(List<FifoKey> keys) {
+    public void delete(List<FifoKey> keys) {
         for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
             withKeys(DELETE, part).update();
         }

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.DeadLetterSink;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -35,6 +36,7 @@ public class FifoMessages {
     private final MessageGroupRepository messageGroups;
     private final ActiveConsumerGroupRepository active;
     private final Watermarks watermarks;
+    private final DeadLetterSink deadLetters;
     private final UniqueIds ids;
     private final long maxMessageBytes;
 
@@ -43,12 +45,14 @@ public class FifoMessages {
             MessageGroupRepository messageGroups,
             ActiveConsumerGroupRepository active,
             Watermarks watermarks,
+            DeadLetterSink deadLetters,
             UniqueIds ids,
             MemoryBudget memory) {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
         this.active = active;
         this.watermarks = watermarks;
+        this.deadLetters = deadLetters;
         this.ids = ids;
         this.maxMessageBytes = memory.maxMessageBytes();
     }
@@ -155,7 +159,7 @@ public class FifoMessages {
 
     /** @param maxBytes the most bytes of bodies and attributes to read */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
-        return new FifoClaim(deliveries, messageGroups, request, now, maxBytes, maxMessageBytes)
+        return new FifoClaim(deliveries, messageGroups, deadLetters, request, now, maxBytes, maxMessageBytes)
                 .run(watermarks.begin(request, Buckets.DEFAULT));
     }
 }

@@ -74,7 +74,7 @@ public record NewFifoDelivery(
     }
 
     /** A message in the dead-letter queue, where it is visible at once and counts as newly sent. */
-    static NewFifoDelivery deadLetter(FifoRow row, DeadLetterTarget target, long now) {
+    public static NewFifoDelivery deadLetter(FifoRow row, DeadLetterTarget target, long now) {
         return new NewFifoDelivery(
                 new MessageGroupKey(target.queue().id(), target.consumerGroupId(), row.messageGroup()),
                 WHOLE_QUEUE,

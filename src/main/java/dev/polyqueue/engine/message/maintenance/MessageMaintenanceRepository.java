@@ -3,11 +3,14 @@ package dev.polyqueue.engine.message.maintenance;
 import static dev.polyqueue.engine.sql.SqlArrays.booleans;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 import static dev.polyqueue.engine.sql.SqlArrays.longs;
+import static dev.polyqueue.engine.sql.SqlArrays.texts;
 import static java.util.stream.Collectors.toMap;
 
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.queue.DeadLetterPolicy;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.time.Clocks.Times;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +33,15 @@ class MessageMaintenanceRepository {
     private static final int MESSAGE_GROUPS = 100;
 
     /**
-     * Lists the consumer groups of all queues of a kind. {@code dead_letter_after} is the maximum receive count of an
-     * MNS queue whose dead-letter queue exists.
+     * Lists the consumer groups of all queues of a kind. {@code dead_letter_after} is the maximum receive count of a
+     * queue whose messages move to another queue on timeout, if that queue exists. A dead-letter group does not count,
+     * because its messages expire at the same time.
      */
     private static final String CONSUMER_GROUPS = MessageSql.expand("""
             SELECT queue.id AS queue_id, consumer_group.consumer_group_id, queue.account, queue.retention_ms,
                    queue.provider = 'ALIBABA' AS mns,
                    coalesce((SELECT queue.max_receive_count FROM queue AS target
-                             WHERE queue.provider = 'ALIBABA'
+                             WHERE queue.provider = ANY (:movingToOtherQueues::text[])
                                AND (target.provider, target.account, target.region, target.name)
                                  = (queue.provider, queue.account, queue.region, queue.dead_letter_queue)),
                             ${never}) AS dead_letter_after
@@ -244,6 +248,9 @@ class MessageMaintenanceRepository {
     List<MaintainedConsumerGroup> consumerGroups(boolean fifo) {
         return jdbc.sql(CONSUMER_GROUPS)
                 .param("kind", fifo ? "FIFO" : "STANDARD")
+                .param(
+                        "movingToOtherQueues",
+                        texts(DeadLetterPolicy.ON_TIMEOUT_AS_NEW_MESSAGE.providers(), Provider::name))
                 .query((row, n) -> new MaintainedConsumerGroup(
                         row.getLong("queue_id"),
                         row.getInt("consumer_group_id"),

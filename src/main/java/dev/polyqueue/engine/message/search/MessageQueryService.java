@@ -4,6 +4,7 @@ import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -11,6 +12,7 @@ import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.VisibilityWindow;
+import dev.polyqueue.engine.message.deadletter.DueDeadLetterService;
 import dev.polyqueue.engine.message.search.MessageQueryRepository.NextVisible;
 import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -18,6 +20,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clocks;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
+import dev.polyqueue.engine.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,10 +29,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 
 /**
- * Reads and counts messages without changing them. Calls block for the database, so requests make them in the read pool. Dead letters that are due stay where they are; {@link MessageService#deadLetterExhausted} moves them
- * first.
+ * Reads and counts messages without receiving them. Calls block for the database, so requests make them in the read
+ * pool. Peeks, counts and channel lists first move the queue's due dead letters, so they cannot join a transaction.
  */
 @Service
 public class MessageQueryService {
@@ -39,6 +44,8 @@ public class MessageQueryService {
 
     private final MessageQueryRepository repository;
     private final CountCache counts;
+    private final DueDeadLetterService deadLetters;
+    private final Transactions transactions;
     private final Distribution distribution;
     private final Shards shards;
     private final TransactionExecutor shortTransactions;
@@ -51,6 +58,8 @@ public class MessageQueryService {
     MessageQueryService(
             MessageQueryRepository repository,
             CountCache counts,
+            DueDeadLetterService deadLetters,
+            Transactions transactions,
             Distribution distribution,
             Shards shards,
             TransactionExecutor shortTransactions,
@@ -59,6 +68,8 @@ public class MessageQueryService {
             Clocks clocks) {
         this.repository = repository;
         this.counts = counts;
+        this.deadLetters = deadLetters;
+        this.transactions = transactions;
         this.distribution = distribution;
         this.shards = shards;
         this.shortTransactions = shortTransactions;
@@ -68,10 +79,10 @@ public class MessageQueryService {
     }
 
     /** Returns the visible messages that a receive would find first, in the same order. */
-    @Transactional(readOnly = true)
     public List<FoundMessage> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
+        moveDueDeadLetters(queue);
         long now = clocks.now(queue.account());
-        return repository.peek(queue, consumerGroup.id(), now, queue.expiredUntil(now), limit);
+        return transactions.call(() -> repository.peek(queue, consumerGroup.id(), now, queue.expiredUntil(now), limit));
     }
 
     /**
@@ -91,8 +102,11 @@ public class MessageQueryService {
     }
 
     /** The query behind {@link MessageService#counts}, which callers should use instead. */
-    public MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
-        return counts.count(queue, consumerGroup, channel);
+    public List<MessageCounts> count(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel) {
+        moveDueDeadLetters(queue);
+        return consumerGroups.stream()
+                .map(consumerGroup -> counts.count(queue, consumerGroup, channel))
+                .toList();
     }
 
     /** The query behind {@link MessageService#countInFlight}, which callers should use instead. */
@@ -102,16 +116,24 @@ public class MessageQueryService {
 
     /**
      * Returns the size of a channel, or of the whole consumer group if the channel is null: the bytes of the bodies,
-     * and of the names and values of the user attributes.
+     * and of the names and values of the user attributes. It goes with a count, which has moved the dead letters.
      */
     public long size(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return counts.size(queue, consumerGroup, channel);
     }
 
     /** Returns the names of the channels that have messages, in code point order. */
-    @Transactional(readOnly = true)
     public List<String> channels(Queue queue, ConsumerGroup consumerGroup) {
-        return repository.channels(queue.id(), consumerGroup.id(), queue.expiredUntil(clocks.now(queue.account())));
+        moveDueDeadLetters(queue);
+        long sentAfter = queue.expiredUntil(clocks.now(queue.account()));
+        return transactions.call(() -> repository.channels(queue.id(), consumerGroup.id(), sentAfter));
+    }
+
+    /** May wait for the writer, which could in turn be waiting for the connection that a transaction holds. */
+    private void moveDueDeadLetters(Queue queue) {
+        Assert.state(
+                !TransactionSynchronizationManager.isActualTransactionActive(), "This read cannot join a transaction");
+        Futures.await(deadLetters.moveDue(queue));
     }
 
     /** The query behind {@link MessageStore#nextVisible}. */

@@ -239,30 +239,6 @@ public class DeliveryRepository {
             FROM removed
             """);
 
-    /**
-     * Moves visible deliveries that have reached the maximum receive count to the dead-letter group of the same queue.
-     * {@code DELETE} has neither {@code LIMIT} nor {@code SKIP LOCKED}, so a subquery locks the rows and passes on
-     * their addresses ({@code ctid}). The dead-letter group is locked too, because messages that arrived during a purge
-     * would be lost.
-     */
-    private static final String MOVE_EXHAUSTED = MessageSql.expand("""
-            WITH removed AS (
-              DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(
-                SELECT ctid FROM delivery
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND visible_at <= :now
-                  AND receive_count >= :maxReceiveCount
-                  AND EXISTS (SELECT 1 FROM active_consumer_group
-                              WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE)
-                LIMIT :limit FOR UPDATE SKIP LOCKED))
-              RETURNING delivery.*)
-            INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, receive_count,
-                                  first_received_at, channel, attributes, body)
-            SELECT queue_id, :targetConsumerGroupId, bucket, visible_at, id, sent_at, receive_count,
-                   first_received_at, channel, attributes, body
-            FROM removed
-            RETURNING id
-            """);
-
     /** Bounds the memory for the result of a purge. */
     private static final int MAX_PURGED_IDS = 100_000;
 
@@ -499,7 +475,7 @@ public class DeliveryRepository {
     }
 
     /** Moves locked deliveries to a locked dead-letter target, where they are visible at once. */
-    void deadLetter(List<DeliveryKey> keys, DeadLetterTarget target, long now) {
+    public void deadLetter(List<DeliveryKey> keys, DeadLetterTarget target, long now) {
         for (QueuePartition<DeliveryKey> part : distribution.split(keys, DeliveryKey::queueId)) {
             withKeys(DEAD_LETTER, part)
                     .param("targetQueueId", target.queue().id())
@@ -508,23 +484,6 @@ public class DeliveryRepository {
                     .param("now", now)
                     .update();
         }
-    }
-
-    /**
-     * Moves visible deliveries that were received at least the given number of times to the dead-letter group of their
-     * consumer group, and returns their IDs. May read all visible deliveries.
-     */
-    public List<Long> moveExhausted(
-            Queue queue, int consumerGroupId, int deadLetterGroupId, int maxReceiveCount, long now, int limit) {
-        return QueuePartition.of(queue.id(), List.of())
-                .sql(jdbc, MOVE_EXHAUSTED)
-                .param("targetConsumerGroupId", deadLetterGroupId)
-                .param("consumerGroupId", consumerGroupId)
-                .param("now", now)
-                .param("maxReceiveCount", maxReceiveCount)
-                .param("limit", limit)
-                .query((row, n) -> row.getLong("id"))
-                .list();
     }
 
     /** Deletes the deliveries of the given channels from the given consumer groups; returns the latest IDs. */

@@ -5,8 +5,10 @@ import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
-import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.message.DeadLetterRoute;
+import dev.polyqueue.engine.message.DeadLetterSink;
 import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.ExhaustedMessage;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.Watermarks;
 import dev.polyqueue.engine.message.Watermarks.Scan;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One claim on a standard queue. It locks the next visible deliveries and hides those that it delivers. On the way, it
- * deletes expired messages, and moves those that were received too often to the dead-letter queue.
+ * deletes expired messages, and hands those that were received too often to the {@link DeadLetterSink}.
  *
  * <p>The claims of a batch share their statements. So {@link StandardMessages#claim} takes all of them through the same
  * steps until each is done: {@link #nextSearch}, {@link #select}, {@link #deliver}.
@@ -48,14 +50,15 @@ final class StandardClaim {
     private final DeliveryRepository deliveries;
     private final FairQueues fairQueues;
     private final Watermarks watermarks;
+    private final DeadLetterSink deadLetters;
     private final ClaimRequest request;
     private final Bucketing bucketing;
     private final long now;
     private final ClaimBudget budget;
     private final List<List<Delivery>> deliveriesByReceiver = new ArrayList<>();
     private final List<Long> expired = new ArrayList<>();
-    private final List<Long> deadLettered = new ArrayList<>();
-    private @Nullable DeadLetterTarget target;
+    private @Nullable DeadLetterRoute route;
+    private int deadLettered;
     private long bytes;
 
     /** Whether the claim has stopped although more messages may be visible. */
@@ -78,6 +81,7 @@ final class StandardClaim {
             DeliveryRepository deliveries,
             FairQueues fairQueues,
             Watermarks watermarks,
+            DeadLetterSink deadLetters,
             ClaimRequest request,
             Collection<Integer> channelBuckets,
             long now,
@@ -85,11 +89,12 @@ final class StandardClaim {
         this.deliveries = deliveries;
         this.fairQueues = fairQueues;
         this.watermarks = watermarks;
+        this.deadLetters = deadLetters;
         this.request = request;
         this.bucketing = request.queue().settings().bucketing();
         this.now = now;
         this.budget = budget;
-        this.target = request.deadLetters().get();
+        this.route = deadLetters.route(request.queue(), request.consumerGroup());
         remainingSearches.add(firstBuckets());
         if (takesAnyChannel(request)) {
             channelBuckets.forEach(bucket -> remainingSearches.add(List.of(bucket)));
@@ -138,13 +143,12 @@ final class StandardClaim {
     }
 
     /**
-     * Begins the scan of a bucket. Two cases cannot use a watermark. In a dead-letter group, messages arrive with their
-     * old position. And a claim for any channel does not visit every channel, so it could not lower all their
-     * watermarks after a late commit.
+     * Begins the scan of a bucket. A claim for any channel has no watermarks for the channels. It does not visit every
+     * channel, so it could not lower them all after a late commit.
      */
     private Scan begin(int bucket) {
         Channel channel = request.channel();
-        if (request.consumerGroup().isDeadLetterGroup() || takesAnyChannel(request) && bucket != Buckets.DEFAULT) {
+        if (takesAnyChannel(request) && bucket != Buckets.DEFAULT) {
             return watermarks.fromBeginning(bucket);
         }
         return watermarks.begin(request, bucket, channel == null ? List.of() : List.of(channel));
@@ -201,7 +205,7 @@ final class StandardClaim {
         while (!stopped && deliveriesByReceiver.size() < request.limits().length) {
             deliveriesByReceiver.add(List.of());
         }
-        return new ClaimResult(deliveriesByReceiver, bytes, expired, deadLettered, target);
+        return new ClaimResult(deliveriesByReceiver, bytes, expired, deadLettered);
     }
 
     /**
@@ -239,56 +243,23 @@ final class StandardClaim {
 
     /** Returns the deliveries to claim, and removes the expired messages and dead letters that come before them. */
     private List<DeliveryKey> selectDeliverable(List<LockedDelivery> locked, int wanted) {
-        LockResult targetLock = locked.stream().anyMatch(this::isExhausted)
-                ? tryLock(Objects.requireNonNull(target))
-                : LockResult.LOCKED;
-        if (targetLock == LockResult.GONE) {
-            target = null; // so the messages are delivered instead
+        Plan plan = new Plan(locked, wanted, false);
+        LockResult target = route == null || plan.exhausted.isEmpty()
+                ? LockResult.LOCKED
+                : deadLetters.move(route, plan.exhausted, now);
+        if (target == LockResult.GONE) {
+            route = null; // so the messages are delivered instead
         }
-        List<DeliveryKey> selected = new ArrayList<>();
-        List<DeliveryKey> expiredKeys = new ArrayList<>();
-        List<DeliveryKey> exhausted = new ArrayList<>();
-        long removedBytes = 0;
-        for (LockedDelivery row : locked) {
-            if (selected.size() == wanted || removedBytes >= ClaimResult.MAX_REMOVED_BYTES) {
-                break;
-            }
-            if (isExpired(row)) {
-                expiredKeys.add(row.key());
-                removedBytes += row.bytes();
-            } else if (isExhausted(row)) {
-                if (targetLock == LockResult.LOCKED) {
-                    exhausted.add(row.key());
-                    removedBytes += row.bytes();
-                }
-            } else if (row.bytes() <= budget.left() && (bytes == 0 || row.bytes() <= request.maxBytes() - bytes)) {
-                selected.add(row.key());
-                bytes += row.bytes();
-                budget.spend(row.bytes());
-            } else {
-                stopped = true;
-                break;
-            }
+        if (target != LockResult.LOCKED) {
+            plan = new Plan(locked, wanted, true);
         }
-        remove(expiredKeys, exhausted);
-        return selected;
-    }
-
-    private LockResult tryLock(DeadLetterTarget deadLetters) {
-        return deadLetters.onTimeout() ? LockResult.BUSY : deliveries.tryLock(deadLetters);
-    }
-
-    private void remove(List<DeliveryKey> expiredKeys, List<DeliveryKey> exhausted) {
-        if (!expiredKeys.isEmpty()) {
-            deliveries.delete(expiredKeys);
-            expiredKeys.forEach(key -> expired.add(key.id()));
-            stopped = true;
-        }
-        if (!exhausted.isEmpty()) {
-            deliveries.deadLetter(exhausted, Objects.requireNonNull(target), now);
-            exhausted.forEach(key -> deadLettered.add(key.id()));
-            stopped = true;
-        }
+        deliveries.delete(plan.expired);
+        plan.expired.forEach(key -> expired.add(key.id()));
+        deadLettered += plan.exhausted.size();
+        bytes += plan.selectedBytes;
+        budget.spend(plan.selectedBytes);
+        stopped |= plan.full || !plan.expired.isEmpty() || !plan.exhausted.isEmpty();
+        return plan.selected;
     }
 
     private boolean isDeliverable(LockedDelivery row) {
@@ -296,10 +267,58 @@ final class StandardClaim {
     }
 
     private boolean isExpired(LockedDelivery row) {
-        return request.isExpired(target, row.sentAt(), row.key().visibleAt(), row.receives(), now);
+        return request.isExpired(route, row.sentAt(), row.key().visibleAt(), row.receives(), now);
     }
 
     private boolean isExhausted(LockedDelivery row) {
-        return target != null && row.receives() >= target.maxReceiveCount();
+        return route != null && row.receives() >= route.target().maxReceiveCount();
+    }
+
+    /** Decides, without any statement, what happens to the locked deliveries. */
+    private final class Plan {
+
+        final List<DeliveryKey> selected = new ArrayList<>();
+        final List<DeliveryKey> expired = new ArrayList<>();
+        final List<ExhaustedMessage> exhausted = new ArrayList<>();
+        long selectedBytes;
+
+        /** Whether the next message is too large for this claim. */
+        boolean full;
+
+        private long removedBytes;
+
+        /** @param targetBusy whether exhausted messages must stay where they are */
+        Plan(List<LockedDelivery> locked, int wanted, boolean targetBusy) {
+            for (LockedDelivery row : locked) {
+                if (full || selected.size() == wanted || removedBytes >= ClaimResult.MAX_REMOVED_BYTES) {
+                    break;
+                }
+                DeliveryKey key = row.key();
+                if (isExpired(row)) {
+                    expired.add(key);
+                    removedBytes += row.bytes();
+                } else if (isExhausted(row)) {
+                    if (!targetBusy && hasMemoryToMove(row)) {
+                        exhausted.add(ExhaustedMessage.standard(key.id(), key.bucket(), key.visibleAt(), row.bytes()));
+                        removedBytes += row.bytes();
+                    }
+                } else if (fits(row)) {
+                    selected.add(key);
+                    selectedBytes += row.bytes();
+                } else {
+                    full = true;
+                }
+            }
+        }
+
+        private boolean hasMemoryToMove(LockedDelivery row) {
+            return !Objects.requireNonNull(route).passesThroughMemory() || removedBytes + row.bytes() <= budget.left();
+        }
+
+        private boolean fits(LockedDelivery row) {
+            long before = bytes + selectedBytes;
+            return selectedBytes + row.bytes() <= budget.left()
+                    && (before == 0 || row.bytes() <= request.maxBytes() - before);
+        }
     }
 }

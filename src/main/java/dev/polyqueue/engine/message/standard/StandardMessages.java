@@ -3,6 +3,7 @@ package dev.polyqueue.engine.message.standard;
 import dev.polyqueue.engine.message.ClaimBudget;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.DeadLetterSink;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.RoutedMessage;
@@ -33,6 +34,7 @@ public class StandardMessages {
     private final ActiveConsumerGroupRepository active;
     private final FairQueues fairQueues;
     private final Watermarks watermarks;
+    private final DeadLetterSink deadLetters;
     private final UniqueIds ids;
 
     StandardMessages(
@@ -40,11 +42,13 @@ public class StandardMessages {
             ActiveConsumerGroupRepository active,
             FairQueues fairQueues,
             Watermarks watermarks,
+            DeadLetterSink deadLetters,
             UniqueIds ids) {
         this.deliveries = deliveries;
         this.active = active;
         this.fairQueues = fairQueues;
         this.watermarks = watermarks;
+        this.deadLetters = deadLetters;
         this.ids = ids;
     }
 
@@ -92,6 +96,7 @@ public class StandardMessages {
                         deliveries,
                         fairQueues,
                         watermarks,
+                        deadLetters,
                         request,
                         channels.getOrDefault(request.consumerGroup().id(), Set.of()),
                         times.of(request.queue().account()),

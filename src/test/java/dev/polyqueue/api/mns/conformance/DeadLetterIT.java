@@ -289,6 +289,23 @@ class DeadLetterIT {
         }
     }
 
+    @Test
+    void theHistoryShowsThatADeadLetterArrivedBeforeTheReceiveThatFetchedIt() throws Exception {
+        try (var account = new DeclaredQueues(source("normal", 1), "{name: dead}")) {
+            account.send("source", null, "x");
+            account.receiveOne("source");
+            pass(account, 30);
+
+            account.receiveOne("dead");
+
+            assertThat(succeeded(account.tools().get("events?queue=dead"))
+                            .at("/events")
+                            .valueStream())
+                    .extracting(event -> event.path("type").asString())
+                    .containsExactly("sent", "received");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"normal", "fifo"})
     void theConsoleDrawsThePolicyAndCountsDeadLettersByTheirSource(String type) throws Exception {

@@ -1,0 +1,147 @@
+package dev.polyqueue.engine.message.deadletter;
+
+import dev.polyqueue.engine.citus.AnyNode;
+import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.message.DeadLetterGuard;
+import dev.polyqueue.engine.message.DeadLetterRoute;
+import dev.polyqueue.engine.message.DeadLetterTarget;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.DeadLetterPolicy;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
+import dev.polyqueue.engine.queue.QueueLoader;
+import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds out where dead letters go. A route is <em>timed</em> if its messages {@linkplain
+ * DeadLetterPolicy#movesOnTimeout move on timeout}. The methods block on the database if a queue has changed.
+ */
+@Component
+class DeadLetterRouter {
+
+    /** @param changes see {@link QueueCache#changes} */
+    private record Loaded(long changes, List<DeadLetterRoute> routes) {}
+
+    private final QueueCache queues;
+    private final QueueLoader loader;
+    private final DeadLetterGuard guard;
+    private final Distribution distribution;
+    private final Map<DeadLetterPolicy, Loaded> loaded = new ConcurrentHashMap<>();
+
+    DeadLetterRouter(QueueCache queues, QueueLoader loader, DeadLetterGuard guard, Distribution distribution) {
+        this.queues = queues;
+        this.loader = loader;
+        this.guard = guard;
+        this.distribution = distribution;
+    }
+
+    /** Returns a consumer group's route; null if it has no limit or no target, or if the guard forbids the move. */
+    @Nullable
+    DeadLetterRoute from(Queue queue, ConsumerGroup consumerGroup) {
+        return target(queue, consumerGroup)
+                .filter(target -> guard.allows(queue, target.queue()))
+                .map(target -> new DeadLetterRoute(queue, consumerGroup, target))
+                .orElse(null);
+    }
+
+    private Optional<DeadLetterTarget> target(Queue queue, ConsumerGroup consumerGroup) {
+        int limit = queue.maxReceiveCount(consumerGroup);
+        if (limit == 0) {
+            return Optional.empty();
+        }
+        Redrive redrive = queue.settings().redrive();
+        if (redrive == null || redrive.deadLetterQueue() == null) {
+            return queue.deadLetterGroup(consumerGroup)
+                    .map(group -> new DeadLetterTarget(queue, group.id(), limit, null));
+        }
+        return queues.find(queue.key().sibling(redrive.deadLetterQueue()))
+                .filter(target -> queue.mayMoveTo(target) && target.id() != queue.id())
+                .map(target -> new DeadLetterTarget(
+                        target, target.primary().id(), limit, queue.key().name()));
+    }
+
+    /** The timed routes of all queues. */
+    List<DeadLetterRoute> timed() {
+        return Stream.of(DeadLetterPolicy.values())
+                .filter(DeadLetterPolicy::movesOnTimeout)
+                .flatMap(this::all)
+                .toList();
+    }
+
+    /** The timed routes that begin or end in a queue. */
+    List<DeadLetterRoute> timedTouching(Queue queue) {
+        return queue.deadLetterPolicy().movesOnTimeout()
+                ? Stream.concat(own(queue), fromOtherQueues(queue)).toList()
+                : List.of();
+    }
+
+    /** The timed routes that end in a consumer group. */
+    List<DeadLetterRoute> timedInto(Queue queue, ConsumerGroup consumerGroup) {
+        if (!queue.deadLetterPolicy().movesOnTimeout()) {
+            return List.of();
+        }
+        return (consumerGroup.isDeadLetterGroup() ? own(queue) : fromOtherQueues(queue))
+                .filter(route -> route.target().consumerGroupId() == consumerGroup.id())
+                .toList();
+    }
+
+    /** Returns false if {@link #timedTouching} is sure to find nothing. Never blocks. */
+    boolean mayHaveTimed(Queue queue) {
+        DeadLetterPolicy policy = queue.deadLetterPolicy();
+        if (!policy.movesOnTimeout()) {
+            return false;
+        }
+        return queue.consumerGroups().stream().anyMatch(group -> queue.maxReceiveCount(group) > 0)
+                || (policy.createsNewMessage()
+                        && cached(policy)
+                                .map(routes -> routes.stream().anyMatch(route -> endsIn(route, queue)))
+                                .orElse(true));
+    }
+
+    private Stream<DeadLetterRoute> own(Queue queue) {
+        return queue.consumerGroups().stream()
+                .map(consumerGroup -> from(queue, consumerGroup))
+                .filter(Objects::nonNull);
+    }
+
+    /** Of the timed routes, only those that create new messages lead to another queue. */
+    private Stream<DeadLetterRoute> fromOtherQueues(Queue queue) {
+        DeadLetterPolicy policy = queue.deadLetterPolicy();
+        return policy.createsNewMessage() ? all(policy).filter(route -> endsIn(route, queue)) : Stream.empty();
+    }
+
+    private static boolean endsIn(DeadLetterRoute route, Queue queue) {
+        return route.target().queue().id() == queue.id();
+    }
+
+    /** Leaves out the sources on a Citus worker that is down, so that their targets stay in service. */
+    private Stream<DeadLetterRoute> all(DeadLetterPolicy policy) {
+        return cached(policy).orElseGet(() -> load(policy)).stream()
+                .filter(route -> distribution.isReachable(route.source().id()));
+    }
+
+    private Optional<List<DeadLetterRoute>> cached(DeadLetterPolicy policy) {
+        return Optional.ofNullable(loaded.get(policy))
+                .filter(known -> known.changes == queues.changes())
+                .map(Loaded::routes);
+    }
+
+    private List<DeadLetterRoute> load(DeadLetterPolicy policy) {
+        long changes = queues.changes();
+        // On Citus, the writer's transaction may be on a worker, and only the coordinator has the queue table.
+        List<Queue> sources = AnyNode.isAllowed()
+                ? AnyNode.suspend(() -> loader.withReceiveLimitSeparately(policy))
+                : loader.withReceiveLimit(policy);
+        List<DeadLetterRoute> routes = sources.stream().flatMap(this::own).toList();
+        loaded.put(policy, new Loaded(changes, routes));
+        return routes;
+    }
+}
