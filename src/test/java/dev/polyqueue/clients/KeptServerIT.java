@@ -204,7 +204,9 @@ class KeptServerIT {
                 Class.forName("dev.polyqueue.engine.testtools.AccountRepository"), "ALL_ACCOUNTS");
         assertThat(database.sql("""
                         SELECT table_name FROM information_schema.columns
-                        WHERE column_name = 'account' AND table_schema NOT IN ('pg_catalog', 'information_schema')
+                        JOIN information_schema.tables USING (table_schema, table_name)
+                        WHERE column_name = 'account' AND table_type = 'BASE TABLE'
+                          AND table_schema NOT IN ('pg_catalog', 'information_schema')
                         """).query(String.class).list())
                 .isNotEmpty()
                 .allSatisfy(table -> assertThat(allAccounts).containsPattern("FROM " + table + "\\b"));

@@ -23,7 +23,9 @@ class MigrationChecksumsTest {
             "V3__created_functions.sql",
             "c53ff8bf",
             "V4__dead_letter_index.sql",
-            "fc4ed025");
+            "fc4ed025",
+            "V5__message_view.sql",
+            "3eaff9c6");
 
     @Test
     void versionedMigrationsNeverChange() throws IOException {
