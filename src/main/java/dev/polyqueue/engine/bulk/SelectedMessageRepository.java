@@ -50,8 +50,11 @@ class SelectedMessageRepository {
               ) AND ${lockedAtPositions}
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes,
-                                  body)
-            SELECT queue_id, :targetConsumerGroupId, bucket, :now, id, :now, channel, attributes, body FROM removed
+                                  body, message_group_hash, receive_count, previous_receives, first_received_at, source)
+            SELECT queue_id, :targetConsumerGroupId, bucket, :now, id, :now, channel, attributes,
+                   body, message_group_hash, 0 AS receive_count, 0 AS previous_receives,
+                   NULL::int8 AS first_received_at, NULL::text AS source
+            FROM removed
             RETURNING id
             """);
 

@@ -14,7 +14,8 @@ class TestAccountRepository {
 
     private static final String DECLARE = """
             INSERT INTO test_account (account, queues, temporary, used_at) VALUES (:account, :queues, :temporary, :now)
-            ON CONFLICT (account) DO UPDATE SET queues = EXCLUDED.queues, used_at = EXCLUDED.used_at
+            ON CONFLICT (account) DO UPDATE
+              SET queues = EXCLUDED.queues, temporary = test_account.temporary, used_at = EXCLUDED.used_at
             """;
 
     private static final String QUEUES = "SELECT queues FROM test_account WHERE account = :account";

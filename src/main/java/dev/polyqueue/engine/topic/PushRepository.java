@@ -52,9 +52,9 @@ class PushRepository {
             """;
 
     private static final String INSERT_PUSHES = """
-            INSERT INTO push (topic_id, publication_id, subscription_id, due_at, failures)
+            INSERT INTO push (topic_id, publication_id, subscription_id, due_at, failures, processing_failures)
             VALUES (:rowQueueId, unnest(:publicationId::int8[]), unnest(:subscriptionId::int8[]),
-                    unnest(:dueAt::int8[]), unnest(:failures::int4[]))
+                    unnest(:dueAt::int8[]), unnest(:failures::int4[]), DEFAULT)
             """;
 
     private static final String TOPICS = "SELECT id FROM topic";

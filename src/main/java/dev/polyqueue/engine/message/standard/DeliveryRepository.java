@@ -42,8 +42,6 @@ import org.springframework.stereotype.Repository;
  * The statements that send, claim and settle the messages of standard queues. Most take one array for each column, so
  * that one execution serves all requests of a batch, for any number of queues. {@link MessageSql} explains the
  * placeholders.
- *
- * <p>Other repositories write to {@code delivery} too. {@code CONTRIBUTING.md} lists those that a new column affects.
  */
 @Repository
 public class DeliveryRepository {
@@ -54,11 +52,13 @@ public class DeliveryRepository {
      */
     private static final String INSERT = MessageSql.expand("""
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel,
-                                  message_group_hash, attributes, body)
+                                  message_group_hash, attributes, body,
+                                  receive_count, previous_receives, first_received_at, source)
             VALUES (:rowQueueId, unnest(:consumerGroupId::int4[]), unnest(:bucket::int4[]), unnest(:visibleAt::int8[]),
                     unnest(:id::int8[]), unnest(:sentAt::int8[]), unnest(:channel::text[]),
                     unnest(array_replace(:messageGroupHash::int8[], ${noMessageGroup}, NULL)),
-                    unnest(:attributes::bytea[]), unnest(:body::bytea[]))
+                    unnest(:attributes::bytea[]), unnest(:body::bytea[]),
+                    DEFAULT, DEFAULT, DEFAULT, DEFAULT)
             """, Map.of("noMessageGroup", NewDelivery.NO_MESSAGE_GROUP));
 
     private static final String INSERT_PAYLOADS = """
