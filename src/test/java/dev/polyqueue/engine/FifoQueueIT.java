@@ -6,6 +6,10 @@ import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.IntStream;
+import java.sql.Statement;
+import java.sql.SQLException;
+import java.sql.Connection;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -152,6 +156,33 @@ class FifoQueueIT {
         assertThat(dead.message().messageGroup()).isEqualTo("g");
         assertThat(dead.receiveCount()).isEqualTo(2);
         assertThat(dead.message().deadLetterSource()).isEqualTo(queue.key().name());
+    }
+
+    @Test
+    void aReceiveFindsAMessageBehindMoreBlockedGroupsThanOneClaimLocks() throws SQLException {
+        Queue target = engine.fifo();
+        Queue queue = engine.create(
+                Provider.AWS,
+                QueueKind.FIFO,
+                settings -> PlainQueue.withRedrive(new Redrive(target.key().name(), 1)));
+        get(engine.messages.send(
+                queue,
+                IntStream.range(0, 300)
+                        .mapToObj(i -> NewMessage.fifo(EngineFixture.bytes("poison"), Attributes.NONE, 0, "g" + i, "d" + i))
+                        .toList()));
+        assertThat(engine.receive(queue, 150)).hasSize(150);
+        assertThat(engine.receive(queue, 150)).hasSize(150);
+        engine.clock.advance(Duration.ofMinutes(1));
+        send(queue, "last", "behind");
+
+        try (Connection other = TestServer.shared().database().connect();
+                Statement statement = other.createStatement()) {
+            other.setAutoCommit(false);
+            statement.execute("SELECT FROM active_consumer_group WHERE queue_id = %d FOR UPDATE".formatted(target.id()));
+
+            assertThat(bodies(engine.receive(queue, 1))).containsExactly("behind");
+            assertThat(engine.receive(queue, 1)).isEmpty();
+        }
     }
 
     private static QueueSettings withDelay(Duration delay) {

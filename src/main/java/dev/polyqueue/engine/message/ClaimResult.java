@@ -31,8 +31,11 @@ public record ClaimResult(List<List<Delivery>> deliveriesByReceiver, long bytes,
         return new ClaimResult(deliveriesByReceiver, 0, List.of(), 0);
     }
 
-    /** Whether the claim did nothing because the next message did not fit into its memory budget. */
-    public boolean lacksMemory() {
+    /**
+     * Whether the claim stopped without having done anything: the next message did not fit into the memory budget, or
+     * it met only blocked message groups.
+     */
+    public boolean isStalled() {
         return deliveriesByReceiver.isEmpty() && expired.isEmpty() && deadLettered == 0;
     }
 }

@@ -50,7 +50,6 @@ public final class Receivers implements QueueListener {
     private final QueueCache queues;
     private final Wakeups wakeups;
     private final Clocks clocks;
-    private final Executor executor;
     private final WaitList.Context context;
 
     /** By queue ID. Receivers are added, and lists removed, inside {@code compute}, so no removed list gets one. */
@@ -69,15 +68,13 @@ public final class Receivers implements QueueListener {
             Wakeups wakeups,
             Alarms alarms,
             Clocks clocks,
-            MessageObserver observer,
-            @Qualifier("applicationTaskExecutor") Executor executor) {
+            MessageObserver observer) {
         this.store = store;
         this.queues = queues;
         this.wakeups = wakeups;
         this.clocks = clocks;
-        this.executor = executor;
         this.context = new WaitList.Context(
-                store, deliveryStore, observer, alarms, clocks, paused::containsKey, () -> draining, this);
+                store, deliveryStore, observer, alarms, clocks, paused::containsKey, () -> draining);
         clocks.onChange(changed ->
                 all().filter(list -> changed.test(list.queue().account())).forEach(WaitList::wake));
         wakeups.onMessagesAvailable(queueId -> listsOf(queueId).forEach(WaitList::wake));
@@ -232,9 +229,7 @@ public final class Receivers implements QueueListener {
 
     /** Completes when the account's waiting receivers have the messages that are visible now. */
     public CompletableFuture<?> serve(String account) {
-        CompletableFuture<?> served =
-                CompletableFuture.allOf(ofAccount(account).map(WaitList::serve).toArray(CompletableFuture[]::new));
-        return served.isDone() ? served : served.thenRunAsync(() -> {}, executor); // off the writer's thread
+        return CompletableFuture.allOf(ofAccount(account).map(WaitList::serve).toArray(CompletableFuture[]::new));
     }
 
     /**

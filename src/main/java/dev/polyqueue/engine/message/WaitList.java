@@ -68,8 +68,7 @@ final class WaitList {
             Alarms alarms,
             Clocks clocks,
             Predicate<String> isPaused,
-            BooleanSupplier isDraining,
-            Receivers receivers) {}
+            BooleanSupplier isDraining) {}
 
     /**
      * A claim that is waiting for its turn or running.

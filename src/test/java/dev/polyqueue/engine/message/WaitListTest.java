@@ -51,7 +51,7 @@ class WaitListTest {
     private final QueueLoader queueStore = mock(QueueLoader.class);
     private final QueueCache queues = new QueueCache(queueStore);
     private final Receivers receivers = new Receivers(
-            store, store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {}, Runnable::run);
+            store, store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {});
     private final MessageService messages = new MessageService(
             store, store, receivers, List.of(), queues, clocks, new MessageObserver() {}, Runnable::run);
     private final Queue queue = queue(1, PlainQueue.SETTINGS, consumerGroup(GROUP));

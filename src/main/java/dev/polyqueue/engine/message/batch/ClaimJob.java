@@ -65,7 +65,7 @@ final class ClaimJob extends MessageJob<ClaimResult> {
         onCommit.accept(result);
     }
 
-    boolean lacksMemory(ClaimResult result) {
-        return request != null && result.lacksMemory();
+    boolean isStalled(ClaimResult result) {
+        return request != null && result.isStalled();
     }
 }

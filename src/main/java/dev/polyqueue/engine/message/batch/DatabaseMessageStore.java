@@ -44,10 +44,10 @@ import org.springframework.stereotype.Service;
 @Service
 class DatabaseMessageStore implements MessageStore, DeliveryStore {
 
-    /** How often a claim is tried while unread responses fill the memory budget. Then its receivers are throttled. */
-    private static final int MEMORY_ATTEMPTS = 100;
+    /** How often a stalled claim is tried, as when unread responses fill the memory budget. Then its receivers are throttled. */
+    private static final int CLAIM_ATTEMPTS = 100;
 
-    private static final Executor MEMORY_PAUSE =
+    private static final Executor RETRY_PAUSE =
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final BatchExecutor<MessageJob<?>> writer;
@@ -100,20 +100,20 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             ConsumerGroup consumerGroup,
             Supplier<@Nullable ClaimRequest> request,
             Consumer<ClaimResult> onCommit) {
-        return claimWhenMemoryIsFree(() -> new ClaimJob(queue.id(), request, onCommit, observer), MEMORY_ATTEMPTS);
+        return claimWithRetries(() -> new ClaimJob(queue.id(), request, onCommit, observer), CLAIM_ATTEMPTS);
     }
 
-    /** Submits a claim, and tries again after a pause if the memory budget had no room for the next message. */
-    private CompletableFuture<ClaimResult> claimWhenMemoryIsFree(Supplier<ClaimJob> jobs, int attemptsLeft) {
+    /** Submits a claim, and tries again after a pause if it {@linkplain ClaimResult#isStalled stalled}. */
+    private CompletableFuture<ClaimResult> claimWithRetries(Supplier<ClaimJob> jobs, int attemptsLeft) {
         ClaimJob job = jobs.get();
         return submit(job).thenCompose(result -> {
-            if (!job.lacksMemory(result)) {
+            if (!job.isStalled(result)) {
                 return CompletableFuture.completedFuture(result);
             }
             return attemptsLeft == 1
                     ? CompletableFuture.failedFuture(new OverloadedException())
                     : job.future()
-                            .thenComposeAsync(nothing -> claimWhenMemoryIsFree(jobs, attemptsLeft - 1), MEMORY_PAUSE);
+                            .thenComposeAsync(nothing -> claimWithRetries(jobs, attemptsLeft - 1), RETRY_PAUSE);
         });
     }
 

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class FifoClaim {
 
     private static final int MAX_MESSAGE_GROUPS = 256;
+    private static final long RECENT_TURN_MILLIS = 1_000;
 
     private final FifoDeliveryRepository deliveries;
     private final MessageGroupRepository messageGroups;
@@ -83,10 +84,19 @@ final class FifoClaim {
         deliveries.delete(keys(plan.expired));
         List<List<Delivery>> deliveriesByReceiver = claim(plan);
         messageGroups.updateHeads(plan.shortened, now);
-        while (!plan.stopped() && deliveriesByReceiver.size() < request.limits().length) {
+        boolean exhaustive = !plan.stopped() && !mayHaveMoreGroups(ready);
+        while (exhaustive && deliveriesByReceiver.size() < request.limits().length) {
             deliveriesByReceiver.add(List.of());
         }
         return new ClaimResult(deliveriesByReceiver, plan.bytes, ids(plan.expired), plan.exhausted.size());
+    }
+
+    /**
+     * Whether other message groups may be ready behind the locked ones. Each claim moves the blocked groups that it meets
+     * to the back, so once it meets only groups that have just had their turn, the claims have seen them all.
+     */
+    private boolean mayHaveMoreGroups(List<Ready> ready) {
+        return ready.size() == MAX_MESSAGE_GROUPS && ready.get(ready.size() - 1).readyAt() < now - RECENT_TURN_MILLIS;
     }
 
     /** Returns whether the messages have moved. If not, it records why, for the next plan. */
