@@ -141,7 +141,8 @@ public final class Receivers implements QueueListener {
     public void poll() {
         // A receive that looked up its queue before a purge may have arrived after it.
         all().filter(list -> list.size() > 0)
-                .forEach(list -> queues.cached(list.queue().key()).ifPresent(this::changed));
+                .map(WaitList::queue)
+                .forEach(known -> queues.cached(known.key()).ifPresent(current -> changedSince(known, current)));
         List<WaitList> waiting = all().filter(list -> list.size() > 0).toList();
         if (waiting.isEmpty()) {
             return;
@@ -213,7 +214,13 @@ public final class Receivers implements QueueListener {
         all().map(WaitList::queue)
                 .forEach(known -> queues.find(known.key())
                         .filter(current -> current.id() == known.id())
-                        .ifPresentOrElse(this::changed, () -> deleted(known)));
+                        .ifPresentOrElse(current -> changedSince(known, current), () -> deleted(known)));
+    }
+
+    private void changedSince(Queue known, Queue current) {
+        if (current.version() > known.version()) {
+            changed(current);
+        }
     }
 
     private void closeIf(WaitList list, Predicate<WaitList> condition) {

@@ -330,7 +330,7 @@ final class WaitList {
         }
     }
 
-    /** New receivers get the error. A long poll that has already slept goes back to sleep, and is woken again soon. */
+    /** New receivers get the error, also those that the claim had no room for. A long poll that has already slept goes back to sleep, and is woken again soon. */
     private void fail(Claim ended, Throwable failure) {
         removeReceivers(receiver -> receiver.arrival <= ended.tick && !hasSlept(receiver))
                 .forEach(receiver -> receiver.answer.completeExceptionally(failure));

@@ -41,12 +41,6 @@ public class QueueLoader {
                 .toList();
     }
 
-    /** Like {@link #withReceiveLimit}, but in a new transaction. */
-    @Transactional(readOnly = true, propagation = Propagation.REQUIRES_NEW)
-    public List<Queue> withReceiveLimitSeparately(DeadLetterPolicy policy) {
-        return withReceiveLimit(policy);
-    }
-
     /** A number that changes whenever a queue changes on any server. */
     @Transactional(readOnly = true)
     public long changeNumber() {

@@ -100,7 +100,8 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             ConsumerGroup consumerGroup,
             Supplier<@Nullable ClaimRequest> request,
             Consumer<ClaimResult> onCommit) {
-        return claimWithRetries(() -> new ClaimJob(queue.id(), request, onCommit, observer), CLAIM_ATTEMPTS);
+        Supplier<ClaimJob> jobs = () -> new ClaimJob(queue.id(), request, onCommit, observer);
+        return dueDeadLetters.moveDueInto(queue, consumerGroup).thenCompose(moved -> claimWithRetries(jobs, CLAIM_ATTEMPTS));
     }
 
     /** Submits a claim, and tries again after a pause if it {@linkplain ClaimResult#isStalled stalled}. */

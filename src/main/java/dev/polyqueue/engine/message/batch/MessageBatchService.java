@@ -43,7 +43,6 @@ class MessageBatchService {
 
     private final StandardMessages standard;
     private final FifoMessages fifo;
-    private final DeadLetterMover deadLetters;
     private final Clocks clocks;
     private final MemoryBudget memory;
     private final DiskSpace disk;
@@ -53,7 +52,6 @@ class MessageBatchService {
     MessageBatchService(
             StandardMessages standard,
             FifoMessages fifo,
-            DeadLetterMover deadLetters,
             Clocks clocks,
             MemoryBudget memory,
             DiskSpace disk,
@@ -61,7 +59,6 @@ class MessageBatchService {
             CommitOrder commitOrder) {
         this.standard = standard;
         this.fifo = fifo;
-        this.deadLetters = deadLetters;
         this.clocks = clocks;
         this.memory = memory;
         this.disk = disk;
@@ -196,7 +193,6 @@ class MessageBatchService {
             return;
         }
         Times times = clocks.times();
-        wanted.forEach(job -> deadLetters.moveDueInto(job.requiredRequest(), times));
         try (Reservation readable = memory.reserveForClaims()) {
             ClaimBudget budget = new ClaimBudget(readable.bytes());
             List<ClaimJob> onStandard =

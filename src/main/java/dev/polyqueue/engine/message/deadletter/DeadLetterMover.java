@@ -47,26 +47,17 @@ import org.springframework.util.function.SingletonSupplier;
  * Moves the dead letters of all APIs, as their queue's {@link DeadLetterPolicy} says. It works in the writer's
  * transaction and never waits for a lock. After the commit, it reports the move and wakes the receivers.
  *
- * <p>Every move ends in {@link #move}, which is reached in three ways:
- *
- * <ul>
- *   <li>A claim hands over the exhausted messages that it meets. For SQS, that is the only way.
- *   <li>Before a claim on the target, {@link #moveDueInto} fetches the messages that are due.
- *   <li>{@link DueDeadLetterService} calls {@link #moveDue} when messages become due, and before a read.
- * </ul>
+ * <p>Every move ends in {@link #move}. A claim hands it the exhausted messages that it meets, which for SQS is the only
+ * way. For OCI and MNS, {@link DueDeadLetterService} also has the writer run {@link #moveDue}.
  */
 @Component
 public class DeadLetterMover implements DeadLetterSink {
-
-    /** No index finds a FIFO queue's due messages, and a claim must not hold up the writer with a long search. */
-    private static final int MESSAGE_GROUPS_BEFORE_CLAIM = 10_000;
 
     private final DeadLetterRouter router;
     private final DeadLetterRepository repository;
     private final DeliveryRepository standard;
     private final FifoDeliveryRepository fifo;
     private final MessageGroupRepository messageGroups;
-    private final Shards shards;
     private final UniqueIds ids;
     private final MemoryBudget memory;
     private final CommitOrder commitOrder;
@@ -81,7 +72,6 @@ public class DeadLetterMover implements DeadLetterSink {
             DeliveryRepository standard,
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
-            Shards shards,
             UniqueIds ids,
             MemoryBudget memory,
             CommitOrder commitOrder,
@@ -93,7 +83,6 @@ public class DeadLetterMover implements DeadLetterSink {
         this.standard = standard;
         this.fifo = fifo;
         this.messageGroups = messageGroups;
-        this.shards = shards;
         this.ids = ids;
         this.memory = memory;
         this.commitOrder = commitOrder;
@@ -107,33 +96,12 @@ public class DeadLetterMover implements DeadLetterSink {
         return router.from(queue, consumerGroup);
     }
 
-    /**
-     * Moves enough due messages into a consumer group for the claim that follows.
-     *
-     * <p>On Citus, the sources may be on other workers. Nothing is locked there unless a message is due, so an idle
-     * claim needs no two-phase commit.
-     */
-    public void moveDueInto(ClaimRequest claim, Times times) {
-        List<DeadLetterRoute> routes = router.timedInto(claim.queue(), claim.consumerGroup());
-        List<NextDue> due = shards.split(routes, route -> route.source().id()).stream()
-                .flatMap(shard -> repository.nextDue(shard, times, 0, MESSAGE_GROUPS_BEFORE_CLAIM).stream())
-                .toList();
-        long now = times.of(claim.queue().account());
-        for (int i = 0, moved = 0; i < due.size() && moved < claim.total(); i++) {
-            moved += moveDue(due.get(i).route(), now, MESSAGE_GROUPS_BEFORE_CLAIM);
-        }
-    }
-
-    /**
-     * Moves a route's due messages, at most as many as a claim would, and returns their number.
-     *
-     * @param maxMessageGroups how many of a FIFO queue's ready message groups to look at
-     */
-    int moveDue(DeadLetterRoute route, long now, int maxMessageGroups) {
+    /** Moves a route's due messages, at most as many as a claim would, and returns their number. */
+    int moveDue(DeadLetterRoute route, long now) {
         try (Reservation readable = memory.reserveForClaims()) {
             long maxBytes = route.passesThroughMemory() ? readable.bytes() : Long.MAX_VALUE;
             List<ExhaustedMessage> due = firstWithin(
-                    maxBytes, repository.lockDue(route, now, ClaimResult.MAX_REMOVALS, maxBytes, maxMessageGroups));
+                    maxBytes, repository.lockDue(route, now, ClaimResult.MAX_REMOVALS, maxBytes));
             if (due.isEmpty() || move(route, due, now) != LockResult.LOCKED) {
                 return 0;
             }

@@ -52,12 +52,10 @@ class DeadLetterRepository {
                  AND visible_at > span.after AND visible_at <= span.until AND visible_at < sent_at + source.retention
                ORDER BY receive_count, visible_at LIMIT 1)
               UNION ALL
-              (SELECT ready_at FROM (
-                 SELECT * FROM fifo_message_group
-                 WHERE source.kind = 'FIFO' AND ${inShard(queue_id)} AND consumer_group_id = source.consumer_group_id
-                   AND ready_at > span.after AND ready_at <= span.until AND ${hasMessages(ready_at)}
-                 ORDER BY ready_at, first_sequence LIMIT :maxMessageGroups) AS ready
-               WHERE last_sequence >= first_sequence
+              (SELECT ready_at FROM fifo_message_group AS ready
+               WHERE source.kind = 'FIFO' AND ${inShard(queue_id)} AND consumer_group_id = source.consumer_group_id
+                 AND ready_at > span.after AND ready_at <= span.until AND ${hasMessages(ready_at)}
+                 AND last_sequence >= first_sequence
                  AND (SELECT receive_count >= source.receives AND visible_at < sent_at + source.retention
                       FROM fifo_delivery
                       WHERE ${inShard(queue_id)} AND consumer_group_id = ready.consumer_group_id
@@ -81,21 +79,12 @@ class DeadLetterRepository {
             ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
             """, INDEXED);
 
-    /**
-     * Locks the message groups of a FIFO queue whose first message is a due dead letter. No index knows these, so the
-     * search is bounded: the subquery with {@code OFFSET} ends it after the {@code :maxMessageGroups} groups that
-     * have been ready for longest.
-     */
+    /** Locks the message groups of a FIFO queue whose first message is a due dead letter. No index knows these. */
     private static final String LOCK_DUE_GROUPS = MessageSql.expand("""
             ${holdShard}
             SELECT message_group, first_sequence FROM fifo_message_group AS ready
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-              AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence
-              AND ready_at <= coalesce((
-                SELECT ready_at FROM fifo_message_group
-                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                  AND ready_at <= :now AND ${hasMessages(ready_at)}
-                ORDER BY ready_at OFFSET :maxMessageGroups LIMIT 1), :now)
+              AND ready_at <= :now AND ${hasMessages(ready_at)} AND last_sequence >= first_sequence
               AND (SELECT receive_count >= :receives AND visible_at < sent_at + :retention FROM fifo_delivery
                    WHERE queue_id = :queueId AND consumer_group_id = ready.consumer_group_id
                      AND message_group = ready.message_group AND sequence = ready.first_sequence)
@@ -171,12 +160,8 @@ class DeadLetterRepository {
         this.distribution = distribution;
     }
 
-    /**
-     * Finds the routes on which a message is due, or will be within {@code lookAheadMillis}.
-     *
-     * @param maxMessageGroups how many of a FIFO queue's message groups to look at, the longest ready first
-     */
-    List<NextDue> nextDue(Shard<DeadLetterRoute> shard, Times times, long lookAheadMillis, int maxMessageGroups) {
+    /** Finds the routes on which a message is due, or will be within {@code lookAheadMillis}. */
+    List<NextDue> nextDue(Shard<DeadLetterRoute> shard, Times times, long lookAheadMillis) {
         List<DeadLetterRoute> routes = shard.rows();
         return shard.sql(jdbc, NEXT_DUE)
                 .param(
@@ -187,7 +172,6 @@ class DeadLetterRepository {
                 .param("retention", longs(routes, DeadLetterRepository::retention))
                 .param("now", longs(routes, route -> times.of(route.source().account())))
                 .param("lookAhead", lookAheadMillis)
-                .param("maxMessageGroups", maxMessageGroups)
                 .query((row, n) -> new NextDue(routes.get(row.getInt("position") - 1), row.getLong("due_at")))
                 .list();
     }
@@ -196,11 +180,10 @@ class DeadLetterRepository {
      * Locks due messages, or in a FIFO queue their message groups, and skips those that others have locked.
      *
      * @param maxBytes the size of the largest message to return
-     * @param maxMessageGroups see {@link #nextDue}
      */
-    List<ExhaustedMessage> lockDue(DeadLetterRoute route, long now, int limit, long maxBytes, int maxMessageGroups) {
+    List<ExhaustedMessage> lockDue(DeadLetterRoute route, long now, int limit, long maxBytes) {
         if (route.source().isFifo()) {
-            return lockDueHeads(route, now, limit, maxBytes, maxMessageGroups);
+            return lockDueHeads(route, now, limit, maxBytes);
         }
         return dueOn(route, LOCK_DUE, now)
                 .param("maxBytes", maxBytes)
@@ -211,10 +194,9 @@ class DeadLetterRepository {
     }
 
     private List<ExhaustedMessage> lockDueHeads(
-            DeadLetterRoute route, long now, int limit, long maxBytes, int maxMessageGroups) {
+            DeadLetterRoute route, long now, int limit, long maxBytes) {
         List<Head> heads = dueOn(route, LOCK_DUE_GROUPS, now)
                 .param("limit", limit)
-                .param("maxMessageGroups", maxMessageGroups)
                 .query((row, n) -> new Head(row.getString("message_group"), row.getLong("first_sequence")))
                 .list();
         return heads.isEmpty()

@@ -95,15 +95,22 @@ class DeadLetterRouter {
 
     /** Returns false if {@link #timedTouching} is sure to find nothing. Never blocks. */
     boolean mayHaveTimed(Queue queue) {
-        DeadLetterPolicy policy = queue.deadLetterPolicy();
-        if (!policy.movesOnTimeout()) {
+        if (!queue.deadLetterPolicy().movesOnTimeout()) {
             return false;
         }
         return queue.consumerGroups().stream().anyMatch(group -> queue.maxReceiveCount(group) > 0)
-                || (policy.createsNewMessage()
-                        && cached(policy)
-                                .map(routes -> routes.stream().anyMatch(route -> endsIn(route, queue)))
-                                .orElse(true));
+                || mayHaveTimedInto(queue, queue.primary());
+    }
+
+    /** Returns false if {@link #timedInto} is sure to find nothing. Never blocks. */
+    boolean mayHaveTimedInto(Queue queue, ConsumerGroup consumerGroup) {
+        DeadLetterPolicy policy = queue.deadLetterPolicy();
+        if (!policy.createsNewMessage()) {
+            return policy.movesOnTimeout() && consumerGroup.isDeadLetterGroup();
+        }
+        return cached(policy)
+                .map(routes -> routes.stream().anyMatch(route -> endsIn(route, queue)))
+                .orElse(true);
     }
 
     private Stream<DeadLetterRoute> own(Queue queue) {
@@ -136,11 +143,7 @@ class DeadLetterRouter {
 
     private List<DeadLetterRoute> load(DeadLetterPolicy policy) {
         long changes = queues.changes();
-        // On Citus, the writer's transaction may be on a worker, and only the coordinator has the queue table.
-        List<Queue> sources = AnyNode.isAllowed()
-                ? AnyNode.suspend(() -> loader.withReceiveLimitSeparately(policy))
-                : loader.withReceiveLimit(policy);
-        List<DeadLetterRoute> routes = sources.stream().flatMap(this::own).toList();
+        List<DeadLetterRoute> routes = loader.withReceiveLimit(policy).stream().flatMap(this::own).toList();
         loaded.put(policy, new Loaded(changes, routes));
         return routes;
     }

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.message.deadletter;
 
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.Shards;
 import dev.polyqueue.engine.message.DeadLetterRoute;
@@ -32,9 +33,11 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
- * Has the writer move the dead letters that {@linkplain DeadLetterPolicy#movesOnTimeout are due without a receive}.
+ * Has the writer move the dead letters that {@linkplain DeadLetterPolicy#movesOnTimeout are due without a receive}:
+ * before a claim on their target, before a read, and on a timer. It searches outside the writer, so that a slow search
+ * holds up no other queue.
  *
- * <p>A poll finds them twice a second. So that a long poll on the target need not wait for that, a queue's alarm is set
+ * <p>The timer polls twice a second. So that a long poll on the target need not wait for that, a queue's alarm is set
  * if one of its messages is about to become due. The poll sees most of these coming. This class also observes receives
  * and visibility changes, for the timeouts that end before the next poll.
  */
@@ -49,7 +52,6 @@ public class DueDeadLetterService implements MessageObserver {
     /** Messages that become due in quick succession share an alarm. */
     private static final long MIN_ALARM_MILLIS = 10;
 
-    private static final int ALL_MESSAGE_GROUPS = Integer.MAX_VALUE;
     private static final CompletableFuture<Integer> NONE = CompletableFuture.completedFuture(0);
 
     private final DeadLetterRouter router;
@@ -95,14 +97,25 @@ public class DueDeadLetterService implements MessageObserver {
         return router.mayHaveTimed(queue) ? moveAll(() -> router.timedTouching(queue), clocks.times()) : NONE;
     }
 
+    /** Moves enough due messages into a consumer group for one claim, and completes with their number. */
+    public CompletableFuture<Integer> moveDueInto(Queue queue, ConsumerGroup consumerGroup) {
+        return router.mayHaveTimedInto(queue, consumerGroup)
+                ? findAndMoveSome(() -> router.timedInto(queue, consumerGroup), clocks.times())
+                : NONE;
+    }
+
     /** @param dueBy fixed, so that a steady stream of dead letters cannot keep the caller waiting */
     private CompletableFuture<Integer> moveAll(Supplier<List<DeadLetterRoute>> routes, Times dueBy) {
+        return findAndMoveSome(routes, dueBy)
+                .thenCompose(moved -> moved == 0 ? NONE : moveAll(routes, dueBy).thenApply(more -> moved + more));
+    }
+
+    private CompletableFuture<Integer> findAndMoveSome(Supplier<List<DeadLetterRoute>> routes, Times dueBy) {
         return shortTransactions
                 .submit(() -> shards.split(routes.get(), route -> route.source().id()).stream()
                         .flatMap(shard -> findDue(shard, dueBy).stream())
                         .toList())
-                .thenCompose(this::moveSome)
-                .thenCompose(moved -> moved == 0 ? NONE : moveAll(routes, dueBy).thenApply(more -> moved + more));
+                .thenCompose(this::moveSome);
     }
 
     @Scheduled(fixedDelay = 500, initialDelay = 500)
@@ -118,7 +131,7 @@ public class DueDeadLetterService implements MessageObserver {
 
     /** Returns the routes on which a message is due, and sets the alarms of those on which one soon will be. */
     private List<DeadLetterRoute> findDue(Shard<DeadLetterRoute> shard, Times times) {
-        List<NextDue> found = repository.nextDue(shard, times, LOOK_AHEAD_MILLIS, ALL_MESSAGE_GROUPS);
+        List<NextDue> found = repository.nextDue(shard, times, LOOK_AHEAD_MILLIS);
         found.stream()
                 .filter(next -> !next.isDue(times))
                 .forEach(next -> expect(next.route().source(), next.dueAt()));
@@ -129,15 +142,15 @@ public class DueDeadLetterService implements MessageObserver {
     }
 
     /**
-     * Moves one portion on each route in turn. The jobs belong to the target queue, like the claims that fetch due
-     * messages. So with several writers, neither of them skips messages because the other has just locked them.
+     * Moves one portion on each route in turn. The jobs belong to the target queue, so with several writers, a
+     * claim there waits for a move that is already running.
      */
     private CompletableFuture<Integer> moveSome(List<DeadLetterRoute> routes) {
         CompletableFuture<Integer> total = NONE;
         for (DeadLetterRoute route : routes) {
             total = total.thenCompose(before -> writer.submit(
                             route.target().queue().id(),
-                            () -> mover.moveDue(route, clocks.now(route.source().account()), ALL_MESSAGE_GROUPS))
+                            () -> mover.moveDue(route, clocks.now(route.source().account())))
                     .thenApply(moved -> before + moved));
         }
         return total;
