@@ -17,6 +17,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -32,10 +33,10 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;
@@ -54,10 +55,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.springframework.context.annotation.Bean;
 import org.springframework.data.repository.Repository;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionOperations;
@@ -134,9 +137,9 @@ class ArchitectureTest {
             .dependOnClassesThat(
                     belongToAnyOf(Transactional.class, TransactionOperations.class, TransactionTemplate.class))
             .orShould()
-            .accessTargetWhere(method(Transactions.class, "call")
+            .accessTargetWhere(method(TransactionRunner.class, "call")
                     .or(method(TransactionExecutor.class, "submit"))
-                    .or(method(Shards.class, "poll|maintain")));
+                    .or(method(ShardRunner.class, "poll|maintain")));
 
     @ArchTest
     static final ArchRule ONLY_REPOSITORIES_HOLD_STATEMENTS = noClasses()
@@ -153,7 +156,7 @@ class ArchitectureTest {
             .that(not(belongTo(nameMatching(".*\\.platform\\.("
                     + "database\\.SupervisedConnection" // lies beneath JdbcClient
                     + "|database\\.ConnectionPooler" // examines how the driver prepares statements
-                    + "|cluster\\.NotifiedWakeups" // LISTEN needs the driver's own connection
+                    + "|cluster\\.PostgresWakeupNotifier" // LISTEN needs the driver's own connection
                     + "|postgres\\.Cluster" // sets a password, and Spring would log and quote the statement
                     + ")"))))
             .should()
@@ -193,20 +196,20 @@ class ArchitectureTest {
                     "engine.message.deadletter.DueDeadLetterService",
                     "engine.message.search.MessageQueryService",
                     "engine.topic",
-                    "engine.time.Alarms",
+                    "engine.time.AlarmScheduler",
                     "engine.testtools.ServerConsumers",
                     // Sending, receiving and deleting through the APIs
                     "api.dispatch",
-                    "api.TopicActions",
+                    "api.TopicAdminAdapter",
                     "api.aws.sqs.message",
                     "api.aws.sqs.batch",
                     "api.aws.sns.publish",
-                    "api.aws.sns.provisioning.SnsTopicActions",
+                    "api.aws.sns.provisioning.SnsTopicAdminAdapter",
                     "api.oci.message",
                     "api.mns.message",
                     "api.mns.json",
                     "api.mns.topic",
-                    "api.mns.provisioning.MnsTopicActions",
+                    "api.mns.provisioning.MnsTopicAdminAdapter",
                     "admin.console.send",
                     "admin.testtools.fault",
                     // Waiting for endpoints and functions
@@ -217,13 +220,13 @@ class ArchitectureTest {
                     "api.aws.lambda.invoke",
                     "api.aws.lambda.poll",
                     "api.mns.push",
-                    "admin.testtools.trigger.OrphanedTriggers",
+                    "admin.testtools.trigger.OrphanedTriggerReaper",
                     // Waiting for clients, for processes, or briefly for a query that goes on
                     "platform.http",
                     "platform.database",
                     "platform.postgres",
                     "platform.metrics.ScrapeQuery",
-                    "admin.console.queue.QueueCounts",
+                    "admin.console.queue.QueueCountCache",
                     "admin.testtools.check.EventStream",
                     "admin.testtools.DatabaseBulkhead",
                     "admin.testtools.account.TestAccountConfiguration",
@@ -237,9 +240,9 @@ class ArchitectureTest {
             .that(not(listed(
                     "engine.concurrent",
                     "engine.transaction",
-                    "engine.time.Alarms",
+                    "engine.time.AlarmScheduler",
                     "engine.topic.Dispatcher",
-                    "api.aws.lambda.poll.Pollers",
+                    "api.aws.lambda.poll.PollerSupervisor",
                     "admin.testtools.TestToolsConfiguration",
                     "admin.testtools.account.KeptServer",
                     "platform",
@@ -302,7 +305,7 @@ class ArchitectureTest {
     static final ArchRule ONLY_THE_LISTENER_AND_THE_DATABASE_WIRING_HOLD_CONNECTIONS = noClasses()
             .that()
             .resideOutsideOfPackages("dev.polyqueue.platform.database..", "dev.polyqueue.platform.postgres..")
-            .and(not(nameMatching(".*\\.NotifiedWakeups.*")))
+            .and(not(nameMatching(".*\\.PostgresWakeupNotifier.*")))
             .should()
             .callMethodWhere(target(owner(type(Connection.class))));
 
@@ -517,4 +520,24 @@ class ArchitectureTest {
             .haveNameMatching(".*(Impl|Util|Utils|Helper|Manager)")
             .orShould()
             .haveNameMatching(".*\\.Base[A-Z][^.]*"); // Base64 is allowed
+
+    /** These endings are not plurals, or are the usual names for a group of values. */
+    private static final DescribedPredicate<JavaClass> BARE_PLURAL = resideInAPackage("dev.polyqueue..")
+            .and(nameMatching(".*(?<!Acces|Statu|Metric|Statistic|Setting|Limit|Timeout)s"))
+            .as("a bare plural");
+
+    @ArchTest
+    static final ArchRule NO_COMPONENT_IS_A_BARE_PLURAL = classes()
+            .that(BARE_PLURAL)
+            .should()
+            .notBeMetaAnnotatedWith(Component.class)
+            .because("a bean's name should say its role");
+
+    @ArchTest
+    static final ArchRule NO_BEAN_METHOD_RETURNS_A_BARE_PLURAL = noMethods()
+            .that()
+            .areAnnotatedWith(Bean.class)
+            .should()
+            .haveRawReturnType(BARE_PLURAL)
+            .because("a bean's name should say its role");
 }

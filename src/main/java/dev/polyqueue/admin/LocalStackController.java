@@ -32,7 +32,7 @@ class LocalStackController {
     private static final String INIT_SCRIPT_HEADER = "Polyqueue-Init-Script";
 
     private final ObjectProvider<HealthEndpoint> health;
-    private final InitScripts scripts;
+    private final InitScriptRunner scripts;
     private final String version;
 
     /**
@@ -41,7 +41,7 @@ class LocalStackController {
      */
     LocalStackController(
             ObjectProvider<HealthEndpoint> health,
-            InitScripts scripts,
+            InitScriptRunner scripts,
             @Value("${spring.application.version}") String version) {
         this.health = health;
         this.scripts = scripts;

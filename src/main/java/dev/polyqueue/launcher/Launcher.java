@@ -28,7 +28,7 @@ public final class Launcher {
         }
         try {
             switch (arguments[0]) {
-                case "lease" -> new Lease(new RunVariables(System.getenv())).holdUntilInputEnds();
+                case "lease" -> new LeaseCommand(new RunVariables(System.getenv())).holdUntilInputEnds();
                 case "status" -> status();
                 default -> stop();
             }

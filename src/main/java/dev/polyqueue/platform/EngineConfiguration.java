@@ -2,7 +2,7 @@ package dev.polyqueue.platform;
 
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageObserver;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.time.InstantSource;
@@ -37,7 +37,7 @@ class EngineConfiguration {
 
     /** Ends all long polls before the web server waits for open requests, so that they do not delay the shutdown. */
     @Bean
-    ApplicationListener<ContextClosedEvent> endLongPolls(ApplicationContext server, Receivers receivers) {
+    ApplicationListener<ContextClosedEvent> endLongPolls(ApplicationContext server, ReceiverRegistry receivers) {
         return closed -> {
             if (server.equals(closed.getApplicationContext())) {
                 receivers.drain();

@@ -3,7 +3,7 @@ package dev.polyqueue.provisioning;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.yaml.Located;
 import dev.polyqueue.platform.yaml.Problems;
@@ -101,5 +101,5 @@ public interface ApiSection {
      *
      * @param beans provides an API's own services, which do not exist yet when the files are read
      */
-    record EngineServices(QueueService queues, TopicService topics, Clocks clocks, BeanFactory beans) {}
+    record EngineServices(QueueService queues, TopicService topics, ClockRegistry clocks, BeanFactory beans) {}
 }

@@ -1,7 +1,7 @@
 package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.yaml.Location;
@@ -148,7 +148,7 @@ public final class DeclaredQueues {
         return new EngineServices(
                 beans.getBean(QueueService.class),
                 beans.getBean(TopicService.class),
-                beans.getBean(Clocks.class),
+                beans.getBean(ClockRegistry.class),
                 beans);
     }
 

@@ -19,7 +19,7 @@ class AccessMode implements AccessControl {
     }
 
     /**
-     * Whether a keys file, a key or OpenID Connect is configured. If so, everything except {@link PublicRoutes}
+     * Whether a keys file, a key or OpenID Connect is configured. If so, everything except {@link PublicRouteMatcher}
      * requires authentication.
      */
     @Override

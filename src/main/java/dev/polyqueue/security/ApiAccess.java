@@ -32,10 +32,10 @@ final class ApiAccess implements AuthorizationManager<RequestAuthorizationContex
     private static final AuthorizationDecision DENIED = new AuthorizationDecision(false);
 
     private final List<ApiAuthenticator<?>> apis;
-    private final PublicRoutes publicRoutes;
+    private final PublicRouteMatcher publicRoutes;
     private final ApiResponder responder;
 
-    ApiAccess(List<ApiAuthenticator<?>> apis, PublicRoutes publicRoutes, ApiResponder responder) {
+    ApiAccess(List<ApiAuthenticator<?>> apis, PublicRouteMatcher publicRoutes, ApiResponder responder) {
         this.publicRoutes = publicRoutes;
         this.apis = apis;
         this.responder = responder;

@@ -2,7 +2,7 @@ package dev.polyqueue.security;
 
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 
 /**
  * Adapts an API's authentication to Spring Security. Each API has one such bean. All methods refuse a call by throwing
@@ -15,7 +15,7 @@ public interface ApiAuthenticator<C extends ApiCall> {
     Class<C> callType();
 
     /** The API's current keys, and whether one is required. */
-    Keys<?> keys();
+    KeyRing<?> keys();
 
     /** Verifies the call's signature and returns its key. Called only if keys are required. */
     Key<?> authenticate(C call);

@@ -1,7 +1,7 @@
 package dev.polyqueue.security;
 
 import dev.polyqueue.platform.http.ApiRequest;
-import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.security.keys.UserDirectory;
 import dev.polyqueue.security.login.OidcLoginFailedEvent;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -52,10 +52,10 @@ class AuditLog {
     private static final int MAX_VALUE_LENGTH = 400;
     private static final Pattern UNSAFE = Pattern.compile("[\\p{C}\\p{Z}]");
 
-    private final Users users;
+    private final UserDirectory users;
     private final AccessMode mode;
 
-    AuditLog(Users users, AccessMode mode) {
+    AuditLog(UserDirectory users, AccessMode mode) {
         this.users = users;
         this.mode = mode;
     }

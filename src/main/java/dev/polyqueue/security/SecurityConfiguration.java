@@ -5,7 +5,7 @@ import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.platform.settings.ConsoleSettings;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.security.keys.Role;
-import dev.polyqueue.security.login.Logins;
+import dev.polyqueue.security.login.LoginConfigurer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -81,8 +81,8 @@ class SecurityConfiguration {
     SecurityFilterChain serverSecurity(
             HttpSecurity http,
             AccessMode mode,
-            PublicRoutes publicRoutes,
-            ObjectProvider<Logins> logins,
+            PublicRouteMatcher publicRoutes,
+            ObjectProvider<LoginConfigurer> logins,
             ConsoleSettings console,
             AuditLog audit) {
         http.headers(SecurityConfiguration::securityHeaders)

@@ -31,15 +31,15 @@ class InitScriptsIT {
         write("ready.d/1.sh", "mkfifo pipe; cat pipe & echo $! > new; mv new child; wait");
         write("ready.d/2.sh", "touch second");
         write("shutdown.d/last.sh", "touch last");
-        InitScripts scripts;
+        InitScriptRunner scripts;
         FutureTask<Boolean> runningAfterwards;
         ProcessHandle child;
 
         try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
             TestPropertyValues.of("polyqueue.init-scripts.directory=" + root).applyTo(context);
-            context.register(ServerProperties.class, InitScripts.class);
+            context.register(ServerProperties.class, InitScriptRunner.class);
             context.refresh();
-            scripts = context.getBean(InitScripts.class);
+            scripts = context.getBean(InitScriptRunner.class);
             runningAfterwards = new FutureTask<>(() -> {
                 scripts.run(new DefaultApplicationArguments());
                 return context.isRunning(); // Spring Boot then announces that it is ready

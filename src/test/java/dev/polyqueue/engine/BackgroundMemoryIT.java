@@ -32,7 +32,7 @@ import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.task.TaskRunner;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.AccountClock;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
@@ -170,13 +170,13 @@ class BackgroundMemoryIT {
                         plain.maximumMessageSize(),
                         new Redrive(dead.key().name(), 1),
                         plain.deduplicationScope(),
-                        fifo ? Bucketing.NONE : Bucketing.PRIORITY));
+                        fifo ? Bucketing.RECEIVE_STATE : Bucketing.PRIORITY));
         get(engine.messages.send(
                 source,
                 List.of(new NewMessage(
                         bytes("waits"), Attributes.NONE, 0, fifo ? 0 : 8, null, fifo ? "g" : null, null))));
         assertThat(get(engine.receiving(source, 1, 3_600_000, 0))).hasSize(1);
-        AccountClock clock = new AccountClock(server.bean(Clocks.class), source.account());
+        AccountClock clock = new AccountClock(server.bean(ClockRegistry.class), source.account());
 
         try (Reservation ignored = memory.reserve(memory.limit())) {
             clock.advance(Duration.ofHours(2));

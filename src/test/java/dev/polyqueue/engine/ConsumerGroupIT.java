@@ -17,7 +17,7 @@ import dev.polyqueue.engine.message.MessageStore;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.search.Browse;
 import dev.polyqueue.engine.message.search.FoundMessage;
@@ -28,7 +28,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueCache;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -63,10 +63,10 @@ class ConsumerGroupIT {
     private final MessageService messages = new MessageService(
             server.bean(MessageStore.class),
             server.bean(DeliveryStore.class),
-            server.bean(Receivers.class),
+            server.bean(ReceiverRegistry.class),
             List.of(TEAM),
             server.bean(QueueCache.class),
-            server.bean(Clocks.class),
+            server.bean(ClockRegistry.class),
             new MessageObserver() {},
             Runnable::run);
 

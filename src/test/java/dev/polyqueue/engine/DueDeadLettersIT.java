@@ -25,7 +25,7 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -163,7 +163,7 @@ class DueDeadLettersIT {
     void aReadDoesNotWaitForTheWriterWhileItHoldsAConnection() {
         Queue queue = route(Source.OCI).source;
         assertThatIllegalStateException()
-                .isThrownBy(() -> server.bean(Transactions.class).call(() -> engine.counts(queue)));
+                .isThrownBy(() -> server.bean(TransactionRunner.class).call(() -> engine.counts(queue)));
     }
 
     @ParameterizedTest
@@ -248,7 +248,7 @@ class DueDeadLettersIT {
                         plain.maximumMessageSize(),
                         redrive,
                         plain.deduplicationScope(),
-                        kind == QueueKind.FIFO ? Bucketing.NONE : Bucketing.PRIORITY));
+                        kind == QueueKind.FIFO ? Bucketing.RECEIVE_STATE : Bucketing.PRIORITY));
     }
 
     private static NewMessage message(Route route, @Nullable String messageGroup) {

@@ -27,7 +27,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.queue.Revision;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.AccountClock;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
@@ -64,7 +64,7 @@ final class EngineFixture {
         this.queues = server.bean(QueueService.class);
         this.messages = server.bean(MessageService.class);
         this.queries = server.bean(MessageQueryService.class);
-        this.clock = new AccountClock(server.bean(Clocks.class), account);
+        this.clock = new AccountClock(server.bean(ClockRegistry.class), account);
     }
 
     /** In an account of its own, whose clock can be moved, on the server that all tests share. */

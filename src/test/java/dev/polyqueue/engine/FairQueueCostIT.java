@@ -8,9 +8,9 @@ import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.standard.StandardMessages;
+import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
@@ -182,7 +182,7 @@ class FairQueueCostIT {
     }
 
     private long now() {
-        return server.bean(Clocks.class).now(queue.account());
+        return server.bean(ClockRegistry.class).now(queue.account());
     }
 
     private void send(@Nullable String group) {
@@ -230,8 +230,11 @@ class FairQueueCostIT {
                 .submit(() -> {
                     long[] before = read();
                     long start = System.nanoTime();
-                    ClaimResult result = server.bean(StandardMessages.class)
-                            .claim(List.of(request), server.bean(Clocks.class).times(), new ClaimBudget(Long.MAX_VALUE))
+                    ClaimResult result = server.bean(StandardMessageProcessor.class)
+                            .claim(
+                                    List.of(request),
+                                    server.bean(ClockRegistry.class).times(),
+                                    new ClaimBudget(Long.MAX_VALUE))
                             .get(0);
                     long micros = (System.nanoTime() - start) / 1_000;
                     long[] after = read();

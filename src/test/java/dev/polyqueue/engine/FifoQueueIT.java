@@ -6,10 +6,6 @@ import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.IntStream;
-import java.sql.Statement;
-import java.sql.SQLException;
-import java.sql.Connection;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
@@ -26,9 +22,13 @@ import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -168,7 +168,8 @@ class FifoQueueIT {
         get(engine.messages.send(
                 queue,
                 IntStream.range(0, 300)
-                        .mapToObj(i -> NewMessage.fifo(EngineFixture.bytes("poison"), Attributes.NONE, 0, "g" + i, "d" + i))
+                        .mapToObj(i ->
+                                NewMessage.fifo(EngineFixture.bytes("poison"), Attributes.NONE, 0, "g" + i, "d" + i))
                         .toList()));
         assertThat(engine.receive(queue, 150)).hasSize(150);
         assertThat(engine.receive(queue, 150)).hasSize(150);
@@ -178,7 +179,8 @@ class FifoQueueIT {
         try (Connection other = TestServer.shared().database().connect();
                 Statement statement = other.createStatement()) {
             other.setAutoCommit(false);
-            statement.execute("SELECT FROM active_consumer_group WHERE queue_id = %d FOR UPDATE".formatted(target.id()));
+            statement.execute(
+                    "SELECT FROM active_consumer_group WHERE queue_id = %d FOR UPDATE".formatted(target.id()));
 
             assertThat(bodies(engine.receive(queue, 1))).containsExactly("behind");
             assertThat(engine.receive(queue, 1)).isEmpty();

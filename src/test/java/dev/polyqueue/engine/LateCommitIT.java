@@ -11,7 +11,7 @@ import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.testtools.AccountService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.resilience.Breakpoint;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
@@ -100,7 +100,7 @@ class LateCommitIT {
             sent = engine.messages.send(
                     List.of(new SendRequest(first, List.of()), new SendRequest(second, List.of(message))));
             inserted.awaitHit();
-            Clocks clocks = server.bean(Clocks.class); // advancing it would clear the watermarks
+            ClockRegistry clocks = server.bean(ClockRegistry.class); // advancing it would clear the watermarks
             clocks.skipTo(EngineFixture.ACCOUNT, clocks.now(EngineFixture.ACCOUNT) + 10_000);
             assertThat(engine.receive(second, 1)).isEmpty();
         }

@@ -15,7 +15,7 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.DeduplicationScope;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -131,7 +131,7 @@ class OldSnapshotIT {
     }
 
     private static long lookAhead(Queue queue) {
-        long now = server.bean(Clocks.class).now(queue.account());
+        long now = server.bean(ClockRegistry.class).now(queue.account());
         VisibilityWindow window = new VisibilityWindow(queue, queue.primary().id(), null, now, now + 1_000);
         long before = processorTime();
         for (int i = 0; i < 10 * SAMPLE; i++) {

@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.polyqueue.engine.citus.CitusSql;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.PostgresChoice;
@@ -184,7 +184,7 @@ class PlansIT {
 
     private static final Map<String, Field> STATEMENTS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.polyqueue.engine").stream()
-                    .filter(type -> !type.isEquivalentTo(Shards.class)) // reads the catalog of Citus
+                    .filter(type -> !type.isEquivalentTo(ShardRunner.class)) // reads the catalog of Citus
                     .flatMap(type -> type.getFields().stream())
                     .filter(field -> field.getRawType().isEquivalentTo(String.class)
                             && field.getModifiers().contains(JavaModifier.STATIC))

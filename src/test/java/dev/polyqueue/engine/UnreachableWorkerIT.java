@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
-import dev.polyqueue.engine.citus.Shards.Results;
+import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.citus.ShardRunner.Results;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.message.search.MessageQueryService;
@@ -66,17 +66,17 @@ class UnreachableWorkerIT {
     @Test
     void aWorkerIsNotLeftOutForAStepOfMaintenanceThatHasTimedOut() {
         CitusCluster.get();
-        Shards shards = TestServer.shared().bean(Shards.class);
+        ShardRunner shardRunner = TestServer.shared().bean(ShardRunner.class);
         JdbcClient jdbc = TestServer.shared().bean(JdbcClient.class);
 
-        Results<Long> failed = shards.maintain(List.of(1L), Long::longValue, shard -> {
+        Results<Long> failed = shardRunner.maintain(List.of(1L), Long::longValue, shard -> {
             jdbc.sql("SET LOCAL statement_timeout = 500").update();
             jdbc.sql("SELECT pg_sleep(60)").query(row -> {});
             return shard.rows();
         });
 
         assertThat(failed.complete()).isFalse();
-        assertThat(shards.poll(List.of(1L), Long::longValue, Shard::rows).values())
+        assertThat(shardRunner.poll(List.of(1L), Long::longValue, Shard::rows).values())
                 .containsExactly(1L);
     }
 

@@ -12,7 +12,7 @@ import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicListing;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.yaml.Problems;
@@ -87,7 +87,10 @@ class StartsTogetherIT {
         Problems problems = new Problems();
         Reconciler report = new Reconciler(made::add, made::add);
         EngineServices parts = new EngineServices(
-                node.bean(QueueService.class), node.bean(TopicService.class), node.bean(Clocks.class), node.beans());
+                node.bean(QueueService.class),
+                node.bean(TopicService.class),
+                node.bean(ClockRegistry.class),
+                node.beans());
         parts.topics().list(new TopicListing(Provider.ALIBABA, "", "", "", null, 1)); // initializes JPA first
         List<Declarations> declared = declared(problems);
         Declarations.checkAll(declared, parts, problems);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
@@ -126,7 +126,7 @@ class CitusSetupIT {
     /** Citus evaluates a function where the row is, if it takes one of its columns. */
     private static Map<String, Object> settingsOnAShard(TestServer server) {
         JdbcClient jdbc = server.bean(JdbcClient.class);
-        return server.bean(Transactions.class)
+        return server.bean(TransactionRunner.class)
                 .call(() -> jdbc.sql("""
                         SELECT current_setting('synchronous_commit' || here) AS synchronous_commit,
                           current_setting('enable_indexscan' || here) AS enable_indexscan,

@@ -3,7 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class PollFixture implements AutoCloseable {
     }
 
     void awaitWaiting(int receivers) {
-        Receivers all = server.bean(Receivers.class);
+        ReceiverRegistry all = server.bean(ReceiverRegistry.class);
         try {
             await().pollInterval(TICK).until(() -> all.waiting() == receivers);
         } catch (ConditionTimeoutException e) {

@@ -3,7 +3,7 @@ package dev.polyqueue.security;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
@@ -26,7 +26,8 @@ record KeysFileFixture(Path path) {
     void open(TestServer server, Set<Provider> apis) throws IOException {
         Files.writeString(path, text(apis));
         await().until(() -> Stream.of(Provider.values())
-                .allMatch(api -> server.bean(section(api) + "Keys", Keys.class).areRequired() != apis.contains(api)));
+                .allMatch(
+                        api -> server.bean(section(api) + "Keys", KeyRing.class).areRequired() != apis.contains(api)));
     }
 
     private static String text(Set<Provider> open) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.security.RawRequest.Response;
-import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.security.keys.UserDirectory;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
@@ -165,13 +165,13 @@ class LoginIT {
     @Test
     void changingOrRemovingAUserEndsItsSessions() throws IOException {
         writeUsers(TestUsers.entry("leaver", "operator") + TestUsers.entry("demoted", "operator"));
-        await().until(() -> server.bean(Users.class).find("leaver").isPresent());
+        await().until(() -> server.bean(UserDirectory.class).find("leaver").isPresent());
         List<String> sessions = List.of(logIn("leaver"), logIn("demoted"), logIn(TestUsers.VIEWER));
         assertThat(sessions).map(this::statusWith).containsExactly(200, 200, 200);
         assertThat(send("leaver", get(QUEUES)).status()).isEqualTo(200);
 
         writeUsers(TestUsers.entry("demoted", "viewer"));
-        await().until(() -> server.bean(Users.class).find("leaver").isEmpty());
+        await().until(() -> server.bean(UserDirectory.class).find("leaver").isEmpty());
 
         assertThat(sessions).map(this::statusWith).containsExactly(401, 401, 200);
         assertThat(send("leaver", get(QUEUES)).status()).isEqualTo(401);

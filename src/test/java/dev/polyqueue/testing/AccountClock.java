@@ -1,10 +1,10 @@
 package dev.polyqueue.testing;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
 
 /** The clock of an account, which a test can move and freeze. */
-public record AccountClock(Clocks clocks, String account) {
+public record AccountClock(ClockRegistry clocks, String account) {
 
     /** Epoch milliseconds. */
     public long now() {

@@ -26,7 +26,7 @@ public final class PlainQueue {
             1 << 20,
             null,
             DeduplicationScope.QUEUE,
-            Bucketing.NONE);
+            Bucketing.RECEIVE_STATE);
 
     private PlainQueue() {}
 

@@ -3,7 +3,7 @@ package dev.polyqueue.testing;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
-import dev.polyqueue.engine.time.Alarms;
+import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,16 +75,16 @@ public final class TestClock implements Clock {
     }
 
     /** Alarms that need no thread. */
-    public Alarms alarms() {
+    public AlarmScheduler alarms() {
         return mock(
-                Alarms.class,
+                AlarmScheduler.class,
                 withSettings().stubOnly().defaultAnswer(call -> alarm(call.getArgument(0), call.getArgument(1))));
     }
 
     /** @param clock this clock, or that of an account which follows it */
-    private Alarms.Alarm alarm(Clock clock, Runnable action) {
+    private AlarmScheduler.Alarm alarm(Clock clock, Runnable action) {
         TestAlarm alarm = new TestAlarm(action);
-        return mock(Alarms.Alarm.class, withSettings().stubOnly().defaultAnswer(call -> {
+        return mock(AlarmScheduler.Alarm.class, withSettings().stubOnly().defaultAnswer(call -> {
             if (call.getMethod().getName().equals("cancel")) {
                 alarm.time = Long.MAX_VALUE;
                 set.remove(alarm);

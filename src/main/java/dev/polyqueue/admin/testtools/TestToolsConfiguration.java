@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools;
 import dev.polyqueue.api.dispatch.ControllerPool;
 import dev.polyqueue.api.openapi.ApiDocument;
 import dev.polyqueue.engine.concurrent.WorkerPool;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.PoolThreadFactory;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -58,7 +58,7 @@ class TestToolsConfiguration {
     }
 
     @Bean
-    AccountState warningsState(AccountWarnings warnings) {
+    AccountState warningsState(AccountWarningLog warnings) {
         return warnings::remove;
     }
 

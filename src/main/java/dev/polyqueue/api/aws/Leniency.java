@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws;
 
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.log.LogRateLimiter;
 import org.apache.commons.lang3.StringUtils;
 import org.slf4j.Logger;
@@ -21,10 +21,10 @@ public class Leniency {
     private record Warning(String account, String mistake) {}
 
     private final boolean lenient;
-    private final AccountWarnings warnings;
+    private final AccountWarningLog warnings;
     private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
-    Leniency(AwsSettings settings, AccountWarnings warnings) {
+    Leniency(AwsSettings settings, AccountWarningLog warnings) {
         this.lenient = settings.lenient();
         this.warnings = warnings;
     }

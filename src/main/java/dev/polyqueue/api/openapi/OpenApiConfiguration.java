@@ -41,8 +41,8 @@ public class OpenApiConfiguration {
     }
 
     @Bean
-    RequiredComponents requiredComponents() {
-        return new RequiredComponents();
+    RequiredComponentMarker requiredComponentMarker() {
+        return new RequiredComponentMarker();
     }
 
     /**

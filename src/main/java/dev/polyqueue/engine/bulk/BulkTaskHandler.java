@@ -5,7 +5,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.task.StepContext;
 import dev.polyqueue.engine.task.TaskHandler;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,19 +19,19 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
 
     private final BulkTaskRepository tasks;
     private final SelectedMessageRepository selected;
-    private final BulkActions actions;
+    private final BulkActionRunner actionRunner;
     private final QueueCache queues;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     BulkTaskHandler(
             BulkTaskRepository tasks,
             SelectedMessageRepository selected,
-            BulkActions actions,
+            BulkActionRunner actionRunner,
             QueueCache queues,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.tasks = tasks;
         this.selected = selected;
-        this.actions = actions;
+        this.actionRunner = actionRunner;
         this.queues = queues;
         this.clocks = clocks;
     }
@@ -62,7 +62,7 @@ class BulkTaskHandler implements TaskHandler<BulkTaskEntity> {
         }
         int limit = (int) Math.min(MAX_PER_STEP, allowance);
         List<MessagePosition> next = selected.next(task.id(), task.result().total(), limit);
-        BulkResult result = actions.apply(selection, next, now, context).result();
+        BulkResult result = actionRunner.apply(selection, next, now, context).result();
         entity.advance(result, serviceTime());
         return result.total() > 0;
     }

@@ -7,7 +7,7 @@ import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.task.TaskRunner;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,19 +34,19 @@ public class BulkTaskService {
 
     private final BulkTaskRepository repository;
     private final SelectedMessageRepository selected;
-    private final BulkActions actions;
+    private final BulkActionRunner actionRunner;
     private final TaskRunner runner;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     BulkTaskService(
             BulkTaskRepository repository,
             SelectedMessageRepository selected,
-            BulkActions actions,
+            BulkActionRunner actionRunner,
             TaskRunner runner,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.repository = repository;
         this.selected = selected;
-        this.actions = actions;
+        this.actionRunner = actionRunner;
         this.runner = runner;
         this.clocks = clocks;
     }
@@ -59,8 +59,8 @@ public class BulkTaskService {
         int tries = 0;
         while (result.total() < messages.size()) {
             List<MessagePosition> next = messages.subList((int) result.total(), messages.size());
-            Optional<BulkStep> step =
-                    runner.tryStep(context -> actions.apply(selection, next, clocks.now(queue.account()), context));
+            Optional<BulkStep> step = runner.tryStep(
+                    context -> actionRunner.apply(selection, next, clocks.now(queue.account()), context));
             if (step.isPresent()) {
                 result = result.plus(step.get().result());
             } else if (++tries == MAX_TRIES) {

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.function;
 
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
@@ -11,9 +11,9 @@ import org.springframework.transaction.annotation.Transactional;
 public class CreatedFunctionService {
 
     private final CreatedFunctionRepository functions;
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
 
-    CreatedFunctionService(CreatedFunctionRepository functions, Transactions transactions) {
+    CreatedFunctionService(CreatedFunctionRepository functions, TransactionRunner transactions) {
         this.functions = functions;
         this.transactions = transactions;
     }

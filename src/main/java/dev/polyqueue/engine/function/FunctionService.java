@@ -1,10 +1,10 @@
 package dev.polyqueue.engine.function;
 
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.queue.Wakeups;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.queue.WakeupNotifier;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.ChangeCounter;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import jakarta.persistence.EntityManager;
 import java.time.Instant;
 import java.util.List;
@@ -27,27 +27,27 @@ public class FunctionService {
     private final MappingRepository mappings;
     private final EntityManager entities;
     private final FunctionRegistry registry;
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
     private final ChangeCounter changes;
-    private final Wakeups wakeups;
-    private final Clocks clocks;
+    private final WakeupNotifier wakeupNotifier;
+    private final ClockRegistry clocks;
 
     FunctionService(
             FunctionRepository functions,
             MappingRepository mappings,
             EntityManager entities,
             FunctionRegistry registry,
-            Transactions transactions,
+            TransactionRunner transactions,
             ChangeCounter changes,
-            Wakeups wakeups,
-            Clocks clocks) {
+            WakeupNotifier wakeupNotifier,
+            ClockRegistry clocks) {
         this.functions = functions;
         this.mappings = mappings;
         this.entities = entities;
         this.registry = registry;
         this.transactions = transactions;
         this.changes = changes;
-        this.wakeups = wakeups;
+        this.wakeupNotifier = wakeupNotifier;
         this.clocks = clocks;
     }
 
@@ -174,7 +174,7 @@ public class FunctionService {
             return result;
         });
         if (changed.isPresent()) {
-            wakeups.notifyQueuesChanged();
+            wakeupNotifier.notifyQueuesChanged();
             registry.refresh();
         }
         return changed;

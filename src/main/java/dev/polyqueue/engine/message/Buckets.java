@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * uses:
  *
  * <ul>
- *   <li>{@code NONE} (SQS): {@link #DEFAULT}, {@link #RECEIVED}, {@link #GROUPED} and {@link #GROUPED_RECEIVED}.
+ *   <li>{@code RECEIVE_STATE} (SQS): {@link #DEFAULT}, {@link #RECEIVED}, {@link #GROUPED} and {@link #GROUPED_RECEIVED}.
  *   <li>{@code PRIORITY} (MNS): the message's priority, from 1 to {@link #MAX_PRIORITY}.
  *   <li>{@code CHANNEL} (OCI): a hash of the channel's name, or {@link #DEFAULT} for a message without a channel.
  * </ul>
@@ -47,7 +47,7 @@ public final class Buckets {
 
     /** Returns the bucket to which a receive moves a message. Priorities and channels keep their messages. */
     public static int afterReceive(Bucketing bucketing, int bucket) {
-        if (bucketing != Bucketing.NONE) {
+        if (bucketing != Bucketing.RECEIVE_STATE) {
             return bucket;
         }
         return bucket == GROUPED || bucket == GROUPED_RECEIVED ? GROUPED_RECEIVED : RECEIVED;

@@ -6,7 +6,7 @@ import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -31,10 +31,10 @@ public class MessageService {
 
     private final MessageStore store;
     private final DeliveryStore deliveryStore;
-    private final Receivers receivers;
+    private final ReceiverRegistry receivers;
     private final Recipients recipients;
     private final QueueCache queues;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final MessageObserver observer;
     private final Executor retries;
 
@@ -46,10 +46,10 @@ public class MessageService {
     public MessageService(
             MessageStore store,
             DeliveryStore deliveryStore,
-            Receivers receivers,
+            ReceiverRegistry receivers,
             List<AttributeFilter.Language> languages,
             QueueCache queues,
-            Clocks clocks,
+            ClockRegistry clocks,
             MessageObserver observer,
             @Qualifier("applicationTaskExecutor") Executor retries) {
         this.store = store;

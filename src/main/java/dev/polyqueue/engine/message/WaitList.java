@@ -4,9 +4,9 @@ import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Alarms;
+import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.Clock;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -42,7 +42,7 @@ final class WaitList {
     /** How long a receive may run beyond its wait time. SDKs allow more than this beyond the longest long poll. */
     private static final long MAX_OVERTIME_MILLIS = 8_000;
 
-    /** How far to look ahead for hidden messages. {@link Receivers#poll} finds those that become visible later. */
+    /** How far to look ahead for hidden messages. {@link ReceiverRegistry#poll} finds those that become visible later. */
     private static final long LOOK_AHEAD_MILLIS = 1_000;
 
     private static final long RETRY_AFTER_FAILURE_MILLIS = 500;
@@ -65,8 +65,8 @@ final class WaitList {
             MessageStore messages,
             DeliveryStore deliveries,
             MessageObserver observer,
-            Alarms alarms,
-            Clocks clocks,
+            AlarmScheduler alarms,
+            ClockRegistry clocks,
             Predicate<String> isPaused,
             BooleanSupplier isDraining) {}
 
@@ -87,8 +87,8 @@ final class WaitList {
     private final Context context;
     private final Clock clock;
     private final Clock realClock;
-    private final Alarms.Alarm wakeAlarm;
-    private final Alarms.Alarm deadlineAlarm;
+    private final AlarmScheduler.Alarm wakeAlarm;
+    private final AlarmScheduler.Alarm deadlineAlarm;
 
     private final Set<Receiver> receivers = new LinkedHashSet<>();
     private final List<Barrier> barriers = new ArrayList<>(0);

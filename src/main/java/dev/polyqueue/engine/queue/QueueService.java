@@ -2,10 +2,10 @@ package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,9 +40,9 @@ public class QueueService {
     private final QueueLoader loader;
     private final QueueCache cache;
     private final ChangeCounter changes;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final List<QueueListener> listeners;
-    private final Wakeups wakeups;
+    private final WakeupNotifier wakeupNotifier;
 
     /** Whether a listener has failed in the latest {@link #refresh()}, so that the next one must call them again. */
     private boolean listenersAreBehind;
@@ -54,9 +54,9 @@ public class QueueService {
             QueueLoader loader,
             QueueCache cache,
             ChangeCounter changes,
-            Clocks clocks,
+            ClockRegistry clocks,
             List<QueueListener> listeners,
-            Wakeups wakeups) {
+            WakeupNotifier wakeupNotifier) {
         this.repository = repository;
         this.messages = messages;
         this.active = active;
@@ -65,8 +65,8 @@ public class QueueService {
         this.changes = changes;
         this.clocks = clocks;
         this.listeners = List.copyOf(listeners);
-        this.wakeups = wakeups;
-        wakeups.onQueuesChanged(this::refresh);
+        this.wakeupNotifier = wakeupNotifier;
+        wakeupNotifier.onQueuesChanged(this::refresh);
     }
 
     /** Finds a queue, from the cache if possible. */
@@ -91,7 +91,8 @@ public class QueueService {
                 .toQueue();
         active.activate(created);
         changes.raise();
-        Transactions.afterCommit(() -> cache.forget(draft.key())); // another server may have deleted a queue with this
+        TransactionRunner.afterCommit(
+                () -> cache.forget(draft.key())); // another server may have deleted a queue with this
         // key
         return Optional.of(created);
     }
@@ -214,9 +215,9 @@ public class QueueService {
      * changed nothing.
      */
     private Optional<QueueEntity> lockForChange(QueueKey key) {
-        Transactions.afterCommit(() -> {
+        TransactionRunner.afterCommit(() -> {
             cache.forget(key);
-            wakeups.notifyQueuesChanged();
+            wakeupNotifier.notifyQueuesChanged();
         });
         return repository.findForUpdateByQueueKey(key);
     }
@@ -231,7 +232,7 @@ public class QueueService {
     }
 
     private void afterCommit(Consumer<QueueListener> event) {
-        Transactions.afterCommit(() -> listeners.forEach(event));
+        TransactionRunner.afterCommit(() -> listeners.forEach(event));
     }
 
     private Instant now(QueueKey key) {
@@ -247,7 +248,7 @@ public class QueueService {
     public void replaced(List<Queue> before, List<Queue> after) {
         Map<QueueKey, Queue> current = after.stream().collect(Collectors.toMap(Queue::key, queue -> queue));
         before.forEach(queue -> cache.forget(queue.key()));
-        wakeups.notifyQueuesChanged();
+        wakeupNotifier.notifyQueuesChanged();
         for (Queue queue : before) {
             Queue now = current.get(queue.key());
             listeners.forEach(listener -> {

@@ -1,5 +1,6 @@
 package dev.polyqueue.engine.queue;
 
+import jakarta.persistence.EnumeratedValue;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -57,12 +58,20 @@ public record QueueSettings(
 
     /** How the messages of a consumer group are divided into buckets. Each bucket is claimed separately. */
     public enum Bucketing {
-        /** Neither by priority nor by channel. SQS uses four fixed buckets, which {@code Buckets} describes. */
-        NONE,
+        /** By whether a message has been received, and whether it has a message group: SQS's four buckets. */
+        RECEIVE_STATE("NONE"),
         /** By priority, from 1 (highest) to 16; a receive takes higher priorities first. */
-        PRIORITY,
+        PRIORITY("PRIORITY"),
         /** By channel; a receive takes messages of one channel only, chosen at random unless the request names one. */
-        CHANNEL
+        CHANNEL("CHANNEL");
+
+        /** The value in {@code queue.bucketing} and in snapshots. */
+        @EnumeratedValue
+        private final String columnValue;
+
+        Bucketing(String columnValue) {
+            this.columnValue = columnValue;
+        }
     }
 
     /** The scope in which a deduplication ID of a FIFO queue is unique. */

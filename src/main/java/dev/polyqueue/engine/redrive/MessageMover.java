@@ -3,7 +3,7 @@ package dev.polyqueue.engine.redrive;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
-import dev.polyqueue.engine.task.Destinations;
+import dev.polyqueue.engine.task.DestinationResolver;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,7 @@ final class MessageMover {
     private final MoveTaskEntity entity;
     private final MoveTask task;
     private final Queue source;
-    private final Destinations destinations;
+    private final DestinationResolver destinations;
     private final long now;
     private final MessageTransfer transfer;
     /** The reason why messages were left in the queue; null if none were so far. */
@@ -45,7 +45,7 @@ final class MessageMover {
             MessageTransfer transfer,
             MoveTaskEntity task,
             Queue source,
-            Destinations destinations,
+            DestinationResolver destinations,
             long now) {
         this.repository = repository;
         this.transfer = transfer;

@@ -19,8 +19,8 @@ import dev.polyqueue.engine.message.standard.DeliveryRow;
 import dev.polyqueue.engine.message.standard.NewDelivery;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.redrive.MovableMessageRepository.Removed;
-import dev.polyqueue.engine.task.Destinations;
-import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.task.DestinationResolver;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.transaction.DiskSpace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +40,7 @@ public class MessageTransfer {
     private final FifoDeliveryRepository fifo;
     private final MessageGroupRepository messageGroups;
     private final DeadLetterMover deadLetters;
-    private final UniqueIds ids;
+    private final UniqueIdGenerator ids;
     private final MemoryBudget memory;
     private final DiskSpace disk;
 
@@ -50,7 +50,7 @@ public class MessageTransfer {
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
             DeadLetterMover deadLetters,
-            UniqueIds ids,
+            UniqueIdGenerator ids,
             MemoryBudget memory,
             DiskSpace disk) {
         this.repository = repository;
@@ -85,7 +85,7 @@ public class MessageTransfer {
      * @throws QueueChangedException if one of the queues is outdated
      * @throws OverloadedException if the memory budget has no room for the messages now
      */
-    public List<Moved> move(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
+    public List<Moved> move(Queue source, List<MoveCandidate> messages, DestinationResolver destinations, long now) {
         List<Moved> moved;
         long bytes = messages.stream().mapToLong(MoveCandidate::bytes).sum();
         if (bytes > 0) {
@@ -114,7 +114,7 @@ public class MessageTransfer {
     }
 
     private List<Moved> moveToEitherKind(
-            Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
+            Queue source, List<MoveCandidate> messages, DestinationResolver destinations, long now) {
         List<Message> removed = source.isFifo()
                 ? removeFifo(source, messages, now).stream()
                         .map(FifoRow::message)
@@ -128,7 +128,8 @@ public class MessageTransfer {
                 now);
     }
 
-    private List<Moved> moveStandard(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
+    private List<Moved> moveStandard(
+            Queue source, List<MoveCandidate> messages, DestinationResolver destinations, long now) {
         List<NewDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
         for (Removed removed : repository.remove(source, messages)) {
@@ -143,7 +144,8 @@ public class MessageTransfer {
         return moved;
     }
 
-    private List<Moved> moveFifo(Queue source, List<MoveCandidate> messages, Destinations destinations, long now) {
+    private List<Moved> moveFifo(
+            Queue source, List<MoveCandidate> messages, DestinationResolver destinations, long now) {
         List<NewFifoDelivery> rows = new ArrayList<>();
         List<Moved> moved = new ArrayList<>();
         for (FifoRow row : removeFifo(source, messages, now)) {

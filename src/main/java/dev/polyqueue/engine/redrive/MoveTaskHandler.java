@@ -5,7 +5,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
-import dev.polyqueue.engine.task.Destinations;
+import dev.polyqueue.engine.task.DestinationResolver;
 import dev.polyqueue.engine.task.StepContext;
 import dev.polyqueue.engine.task.TaskHandler;
 import dev.polyqueue.engine.transaction.CommitOrder;
@@ -68,7 +68,7 @@ class MoveTaskHandler implements TaskHandler<MoveTaskEntity> {
         if (allowance == 0) {
             return false;
         }
-        Destinations destinations = context.destinations(source, task.destination());
+        DestinationResolver destinations = context.destinations(source, task.destination());
         if (task.destination() != null && destinations.find(null).isEmpty()) {
             entity.end(Status.FAILED, Failure.DESTINATION_MISSING);
             return false;

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.redrive;
 
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +16,9 @@ public class MoveTaskService {
 
     private final MoveTaskRepository repository;
     private final MovableMessageRepository messages;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    MoveTaskService(MoveTaskRepository repository, MovableMessageRepository messages, Clocks clocks) {
+    MoveTaskService(MoveTaskRepository repository, MovableMessageRepository messages, ClockRegistry clocks) {
         this.repository = repository;
         this.messages = messages;
         this.clocks = clocks;

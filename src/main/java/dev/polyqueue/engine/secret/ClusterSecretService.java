@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.secret;
 
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import jakarta.persistence.EntityManager;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Service;
@@ -11,9 +11,9 @@ public class ClusterSecretService {
 
     private final ClusterSecretRepository secrets;
     private final EntityManager entities;
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
 
-    ClusterSecretService(ClusterSecretRepository secrets, EntityManager entities, Transactions transactions) {
+    ClusterSecretService(ClusterSecretRepository secrets, EntityManager entities, TransactionRunner transactions) {
         this.secrets = secrets;
         this.entities = entities;
         this.transactions = transactions;

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.task;
 
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
@@ -14,7 +14,7 @@ public final class StepContext {
     private record WakeUp(Queue queue, ConsumerGroup consumerGroup, long since) {}
 
     private final QueueCache queues;
-    private final List<Destinations> lookups = new ArrayList<>();
+    private final List<DestinationResolver> lookups = new ArrayList<>();
     private final List<WakeUp> wakeUps = new ArrayList<>();
 
     StepContext(QueueCache queues) {
@@ -26,8 +26,8 @@ public final class StepContext {
      *
      * @param destination the name of the only destination, or null to return each message to its source queue
      */
-    public Destinations destinations(Queue source, @Nullable String destination) {
-        Destinations destinations = new Destinations(queues, source, destination);
+    public DestinationResolver destinations(Queue source, @Nullable String destination) {
+        DestinationResolver destinations = new DestinationResolver(queues, source, destination);
         lookups.add(destinations);
         return destinations;
     }
@@ -37,13 +37,13 @@ public final class StepContext {
         wakeUps.add(new WakeUp(queue, consumerGroup, now));
     }
 
-    void wake(Receivers receivers) {
+    void wake(ReceiverRegistry receivers) {
         wakeUps.forEach(each -> receivers.wake(each.queue, each.consumerGroup, each.since));
     }
 
     /** Evicts the step's queues from the cache, because one of them is outdated. */
     void evictQueues() {
-        for (Destinations destinations : lookups) {
+        for (DestinationResolver destinations : lookups) {
             queues.invalidate(destinations.source());
             destinations.found().forEach(queues::invalidate);
         }

@@ -2,11 +2,11 @@ package dev.polyqueue.engine.task;
 
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueCache;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +37,10 @@ public class TaskRunner {
     private record ActiveTask(String id, TaskHandler<?> handler) {}
 
     private final List<TaskHandler<?>> handlers;
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
     private final QueueCache queues;
-    private final Receivers receivers;
-    private final Clocks clocks;
+    private final ReceiverRegistry receivers;
+    private final ClockRegistry clocks;
     private final ErrorHandler failures;
     private final TaskRateLimiter rates = new TaskRateLimiter(System::nanoTime);
 
@@ -50,10 +50,10 @@ public class TaskRunner {
     /** @param failures the error handler of scheduled jobs */
     TaskRunner(
             List<TaskHandler<?>> handlers,
-            Transactions transactions,
+            TransactionRunner transactions,
             QueueCache queues,
-            Receivers receivers,
-            Clocks clocks,
+            ReceiverRegistry receivers,
+            ClockRegistry clocks,
             ErrorHandler failures) {
         this.handlers = handlers;
         this.transactions = transactions;

@@ -3,7 +3,7 @@ package dev.polyqueue.engine.testtools;
 import static dev.polyqueue.engine.sql.SqlArrays.ints;
 
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.topic.FifoTopicRepository;
 import java.sql.ResultSet;
@@ -101,12 +101,12 @@ class AccountClockRepository {
             """;
 
     private final JdbcClient jdbc;
-    private final Shards shards;
+    private final ShardRunner shardRunner;
     private final AccountConsumerGroupRepository consumerGroups;
 
-    AccountClockRepository(JdbcClient jdbc, Shards shards, AccountConsumerGroupRepository consumerGroups) {
+    AccountClockRepository(JdbcClient jdbc, ShardRunner shardRunner, AccountConsumerGroupRepository consumerGroups) {
         this.jdbc = jdbc;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
         this.consumerGroups = consumerGroups;
     }
 
@@ -137,7 +137,7 @@ class AccountClockRepository {
      */
     void moveBack(String account, long now, long leadMillis) {
         for (Shard<AccountConsumerGroup> shard :
-                shards.split(consumerGroups.findByAccount(account), AccountConsumerGroup::queueId)) {
+                shardRunner.split(consumerGroups.findByAccount(account), AccountConsumerGroup::queueId)) {
             shard.sql(jdbc, MOVE_BACK)
                     .param("consumerGroups", ints(shard.rows(), AccountConsumerGroup::id))
                     .param("now", now)

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.HashSet;
 import java.util.List;
@@ -17,10 +17,10 @@ import org.springframework.transaction.annotation.Transactional;
 public class AccountClockService {
 
     private final AccountClockRepository repository;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final List<PendingWork> pendingWork;
 
-    AccountClockService(AccountClockRepository repository, Clocks clocks, List<PendingWork> pendingWork) {
+    AccountClockService(AccountClockRepository repository, ClockRegistry clocks, List<PendingWork> pendingWork) {
         this.repository = repository;
         this.clocks = clocks;
         this.pendingWork = List.copyOf(pendingWork);

@@ -6,10 +6,10 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.FifoTopicRepository;
 import dev.polyqueue.engine.transaction.DiskSpace;
 import java.sql.ResultSet;
@@ -418,22 +418,22 @@ class AccountRepository {
     }
 
     private final JdbcClient jdbc;
-    private final Shards shards;
+    private final ShardRunner shardRunner;
     private final ActiveConsumerGroupRepository active;
     private final FifoTopicRepository fifoTopics;
     private final DiskSpace disk;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     AccountRepository(
             JdbcClient jdbc,
-            Shards shards,
+            ShardRunner shardRunner,
             ActiveConsumerGroupRepository active,
             FifoTopicRepository fifoTopics,
             DiskSpace disk,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.disk = disk;
         this.jdbc = jdbc;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
         this.active = active;
         this.fifoTopics = fifoTopics;
         this.clocks = clocks;
@@ -563,14 +563,15 @@ class AccountRepository {
     }
 
     private List<Shard<Copy>> copies(StatementSpec select) {
-        return shards.split(select.query((row, n) -> Copy.of(row)).list(), Copy::sourceQueueId);
+        return shardRunner.split(select.query((row, n) -> Copy.of(row)).list(), Copy::sourceQueueId);
     }
 
     /** Copies messages into empty consumer groups, and returns how many it copied. */
     private long copy(List<Shard<Copy>> copies, long shift, long expiryShift) {
         disk.require(jdbc.sql(SIZE_OF_ALL_MESSAGES).query(Long.class).single());
         List<Copy> all = copies.stream().flatMap(shard -> shard.rows().stream()).toList();
-        shards.split(all, Copy::targetQueueId)
+        shardRunner
+                .split(all, Copy::targetQueueId)
                 .forEach(target -> target.sql(jdbc, BEGIN_WRITING).query(row -> {}));
         return copies.stream()
                 .mapToLong(shard -> shard.sql(jdbc, COPY)

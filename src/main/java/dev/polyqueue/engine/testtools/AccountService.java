@@ -4,11 +4,11 @@ import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.AccountRepository.Restored;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicCache;
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public class AccountService {
     private final ActiveConsumerGroupRepository active;
     private final TopicCache topics;
     private final ChangeCounter changes;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final List<PendingWork> pendingWork;
     private final List<DeletionRecords> deletions;
 
@@ -43,7 +43,7 @@ public class AccountService {
             ActiveConsumerGroupRepository active,
             TopicCache topics,
             ChangeCounter changes,
-            Clocks clocks,
+            ClockRegistry clocks,
             List<PendingWork> pendingWork,
             List<DeletionRecords> deletions) {
         this.repository = repository;
@@ -110,7 +110,7 @@ public class AccountService {
     private void replaced(List<Queue> before, List<Queue> after, Set<Long> changed) {
         after.stream().filter(queue -> changed.contains(queue.id())).forEach(active::activate);
         changes.raise();
-        Transactions.afterCommit(() -> {
+        TransactionRunner.afterCommit(() -> {
             topics.clear();
             queues.replaced(before, after);
         });

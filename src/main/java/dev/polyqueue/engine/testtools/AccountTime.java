@@ -5,11 +5,11 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.Locks;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.topic.Dispatcher;
 import java.time.Duration;
 import java.util.List;
@@ -27,13 +27,13 @@ import java.util.function.Supplier;
  */
 public final class AccountTime {
 
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final AccountService accounts;
     private final AccountClockService savedClocks;
     private final QueueService queues;
     private final MessageService messages;
     private final Dispatcher pushes;
-    private final Receivers receivers;
+    private final ReceiverRegistry receivers;
     private final ServerConsumers consumers;
     private final Duration maxWait;
     private final ExecutorService executor;
@@ -45,13 +45,13 @@ public final class AccountTime {
      * @param executor runs the database calls, and so limits how many connections they take
      */
     public AccountTime(
-            Clocks clocks,
+            ClockRegistry clocks,
             AccountService accounts,
             AccountClockService savedClocks,
             QueueService queues,
             MessageService messages,
             Dispatcher pushes,
-            Receivers receivers,
+            ReceiverRegistry receivers,
             ServerConsumers consumers,
             Duration maxWait,
             ExecutorService executor) {

@@ -7,7 +7,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.texts;
 
 import dev.polyqueue.engine.citus.CitusSql;
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
@@ -101,7 +101,7 @@ class DueMessageRepository {
             """);
 
     private final JdbcClient jdbc;
-    private final Shards shards;
+    private final ShardRunner shardRunner;
     private final AccountConsumerGroupRepository consumerGroups;
     private final MessageGroupRepository messageGroups;
     private final CommitOrder commitOrder;
@@ -109,13 +109,13 @@ class DueMessageRepository {
 
     DueMessageRepository(
             JdbcClient jdbc,
-            Shards shards,
+            ShardRunner shardRunner,
             AccountConsumerGroupRepository consumerGroups,
             MessageGroupRepository messageGroups,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.jdbc = jdbc;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
         this.consumerGroups = consumerGroups;
         this.messageGroups = messageGroups;
         this.commitOrder = commitOrder;
@@ -174,7 +174,7 @@ class DueMessageRepository {
     }
 
     private List<Shard<AccountConsumerGroup>> shardsOf(String account) {
-        return shards.split(consumerGroups.findByAccount(account), AccountConsumerGroup::queueId);
+        return shardRunner.split(consumerGroups.findByAccount(account), AccountConsumerGroup::queueId);
     }
 
     private StatementSpec sql(String statement, Shard<AccountConsumerGroup> shard, long now) {

@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.testtools;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -14,9 +14,9 @@ import org.springframework.transaction.annotation.Transactional;
 public class TestAccountService {
 
     private final TestAccountRepository repository;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    TestAccountService(TestAccountRepository repository, Clocks clocks) {
+    TestAccountService(TestAccountRepository repository, ClockRegistry clocks) {
         this.repository = repository;
         this.clocks = clocks;
     }

@@ -2,9 +2,9 @@ package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
-import dev.polyqueue.engine.citus.Shards.Results;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.citus.ShardRunner.Results;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,25 +26,29 @@ class BacklogService {
 
     private final PushRepository repository;
     private final Distribution distribution;
-    private final Shards shards;
-    private final Transactions transactions;
+    private final ShardRunner shardRunner;
+    private final TransactionRunner transactions;
 
     /** On Citus, the topics to query: those that existed or had pushes at the last call. */
     private final Set<Long> known = ConcurrentHashMap.newKeySet();
 
     private volatile long lastSweptTopic;
 
-    BacklogService(PushRepository repository, Distribution distribution, Shards shards, Transactions transactions) {
+    BacklogService(
+            PushRepository repository,
+            Distribution distribution,
+            ShardRunner shardRunner,
+            TransactionRunner transactions) {
         this.repository = repository;
         this.distribution = distribution;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
         this.transactions = transactions;
     }
 
     /** Fails if a Citus worker is down. May leave out deleted topics. */
     List<Backlog> findAll() {
         return transactions.call(() -> distribution.citus()
-                ? shards.split(repository.topics(), Long::longValue).stream()
+                ? shardRunner.split(repository.topics(), Long::longValue).stream()
                         .flatMap(shard -> repository.backlogs(shard).stream())
                         .toList()
                 : repository.backlogs(Shard.whole(List.of())));
@@ -58,7 +62,7 @@ class BacklogService {
         List<Long> existing = transactions.call(repository::topics);
         known.addAll(existing);
         Set<Long> asked = new HashSet<>(known);
-        Results<Backlog> found = shards.poll(asked, Long::longValue, repository::backlogs);
+        Results<Backlog> found = shardRunner.poll(asked, Long::longValue, repository::backlogs);
         if (found.complete()) {
             existing.forEach(asked::remove);
             found.values().forEach(backlog -> asked.remove(backlog.topicId()));

@@ -4,13 +4,13 @@ import static dev.polyqueue.engine.topic.PushLeases.LEASE_MILLIS;
 
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.time.Alarms;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.AlarmScheduler;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.InFlightPushes.Permit;
-import dev.polyqueue.engine.topic.PushAttempts.Result;
-import dev.polyqueue.engine.topic.PushAttempts.Retry;
+import dev.polyqueue.engine.topic.PushAttemptRunner.Result;
+import dev.polyqueue.engine.topic.PushAttemptRunner.Retry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,9 +54,9 @@ public final class Dispatcher implements AutoCloseable {
     private final InFlightPushes inFlight;
     private final PushLeases leases;
     private final Throttle throttle;
-    private final PushAttempts attempts;
-    private final Clocks clocks;
-    private final Alarms.Alarm alarm;
+    private final PushAttemptRunner attemptRunner;
+    private final ClockRegistry clocks;
+    private final AlarmScheduler.Alarm alarm;
     private final Semaphore signal = new Semaphore(0);
     private final Thread thread;
     private volatile boolean wakeWhenPushEnds;
@@ -66,18 +66,18 @@ public final class Dispatcher implements AutoCloseable {
             PushService store,
             BacklogService backlogs,
             TopicCache topics,
-            PushAttempts attempts,
+            PushAttemptRunner attemptRunner,
             Optional<PushLimits> limits,
             MemoryBudget memory,
-            Alarms alarms,
-            Clocks clocks) {
+            AlarmScheduler alarms,
+            ClockRegistry clocks) {
         this.store = store;
         this.backlogs = backlogs;
         this.topics = topics;
         this.inFlight = new InFlightPushes(limits.orElse(PushLimits.DEFAULT), memory);
-        this.leases = new PushLeases(store, inFlight, attempts, clocks);
-        this.throttle = new Throttle(attempts::maxPerSecond);
-        this.attempts = attempts;
+        this.leases = new PushLeases(store, inFlight, attemptRunner, clocks);
+        this.throttle = new Throttle(attemptRunner::maxPerSecond);
+        this.attemptRunner = attemptRunner;
         this.clocks = clocks;
         this.alarm = alarms.create(clocks.service(), this::wake);
         this.thread = new Thread(this::run, "push");
@@ -107,7 +107,17 @@ public final class Dispatcher implements AutoCloseable {
      */
     public CompletableFuture<?> fastForward(String account, long until, Duration maxWait, Executor executor) {
         return new FastForward(
-                        store, backlogs, topics, inFlight, leases, throttle, attempts, clocks, account, until, maxWait,
+                        store,
+                        backlogs,
+                        topics,
+                        inFlight,
+                        leases,
+                        throttle,
+                        attemptRunner,
+                        clocks,
+                        account,
+                        until,
+                        maxWait,
                         executor)
                 .run();
     }
@@ -201,7 +211,7 @@ public final class Dispatcher implements AutoCloseable {
 
         private final List<DueSubscription> subscriptions = new ArrayList<>();
         /** The pushes that have a permit and have not started yet. */
-        private final Map<Lease, Reserved> reserved = new LinkedHashMap<>();
+        private final Map<PushLease, Reserved> reserved = new LinkedHashMap<>();
 
         /** Whether this round may have left due pushes unstarted. */
         private boolean pushesLeft;
@@ -271,7 +281,7 @@ public final class Dispatcher implements AutoCloseable {
 
         void leaseAndStart() {
             List<Reserved> wanted = List.copyOf(reserved.values());
-            Map<Lease, Publication> leased = store.leaseAndRead(
+            Map<PushLease, Publication> leased = store.leaseAndRead(
                             wanted.stream().map(Reserved::push).toList())
                     .join();
             for (Reserved each : wanted) {
@@ -301,7 +311,7 @@ public final class Dispatcher implements AutoCloseable {
     /** Starts a push. If its outcome cannot be stored, it is due again when its lease expires. */
     void start(InFlightPush attempt) {
         var unused = CompletableFuture.completedFuture(attempt.push())
-                .thenCompose(attempts::attempt)
+                .thenCompose(attemptRunner::attempt)
                 .thenCompose(result -> settle(attempt, result))
                 .whenComplete((settled, failure) -> finish(attempt));
     }

@@ -7,7 +7,7 @@ package dev.polyqueue.engine.topic;
  * @param dueAt when the push became due, in epoch milliseconds
  * @param bytes the size of the message's body and attributes
  */
-record DuePush(Lease lease, long dueAt, FailureCounts failures, long bytes) {
+record DuePush(PushLease lease, long dueAt, FailureCounts failures, long bytes) {
 
     /**
      * A search for the due pushes of one subscription.
@@ -19,7 +19,7 @@ record DuePush(Lease lease, long dueAt, FailureCounts failures, long bytes) {
 
     /** Returns a copy whose lease ends at the given time, in epoch milliseconds. */
     DuePush leasedUntil(long time) {
-        Lease next = new Lease(lease.topicId(), lease.publicationId(), lease.subscriptionId(), time);
+        PushLease next = new PushLease(lease.topicId(), lease.publicationId(), lease.subscriptionId(), time);
         return new DuePush(next, dueAt, failures, bytes);
     }
 

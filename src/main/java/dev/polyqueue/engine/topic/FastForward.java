@@ -1,12 +1,12 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.DuePush.Search;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.InFlightPushes.Permit;
 import dev.polyqueue.engine.topic.InFlightPushes.Running;
-import dev.polyqueue.engine.topic.PushAttempts.Result;
-import dev.polyqueue.engine.topic.PushAttempts.Retry;
+import dev.polyqueue.engine.topic.PushAttemptRunner.Result;
+import dev.polyqueue.engine.topic.PushAttemptRunner.Retry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,8 +47,8 @@ final class FastForward {
     private final InFlightPushes inFlight;
     private final PushLeases leases;
     private final Throttle throttle;
-    private final PushAttempts attempts;
-    private final Clocks clocks;
+    private final PushAttemptRunner attemptRunner;
+    private final ClockRegistry clocks;
     private final String account;
     private final long until;
     private final Duration maxWait;
@@ -66,8 +66,8 @@ final class FastForward {
             InFlightPushes inFlight,
             PushLeases leases,
             Throttle throttle,
-            PushAttempts attempts,
-            Clocks clocks,
+            PushAttemptRunner attemptRunner,
+            ClockRegistry clocks,
             String account,
             long until,
             Duration maxWait,
@@ -78,7 +78,7 @@ final class FastForward {
         this.inFlight = inFlight;
         this.leases = leases;
         this.throttle = throttle;
-        this.attempts = attempts;
+        this.attemptRunner = attemptRunner;
         this.clocks = clocks;
         this.account = account;
         this.until = until;
@@ -228,7 +228,7 @@ final class FastForward {
 
     /** Takes a permit for a push, or skips the push if it cannot be attempted at all. False if no permit is free. */
     private boolean reserve(DuePush push, List<Reserved> reserved) {
-        Lease lease = push.lease();
+        PushLease lease = push.lease();
         Topic topic = topics.find(lease.topicId(), lease.subscriptionId()).orElse(null);
         if (topic == null) {
             return true; // the dispatcher discards the pushes of deleted subscriptions
@@ -278,7 +278,7 @@ final class FastForward {
         try {
             started.add(new Running(
                     reserved.subscription.id(),
-                    attempts.attempt(push).thenCompose(result -> end(due, attempt, result))));
+                    attemptRunner.attempt(push).thenCompose(result -> end(due, attempt, result))));
             return true;
         } catch (RuntimeException cannotFindQueue) {
             inFlight.end(attempt);
@@ -304,7 +304,7 @@ final class FastForward {
                 && retry.dueAt() <= until
                 && !tooSlow.contains(due.lease().subscriptionId())) {
             inFlight.end(attempt);
-            attempts.report(attempt.push(), result);
+            attemptRunner.report(attempt.push(), result);
             waiting.add(due.again(retry.dueAt(), retry.failures()));
         } else {
             CompletableFuture<?> stored =

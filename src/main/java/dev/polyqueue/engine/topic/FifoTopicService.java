@@ -1,12 +1,12 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.citus.Shards;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
-import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.topic.FifoTopicRepository.Original;
 import dev.polyqueue.engine.topic.FifoTopicRepository.Sequence;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,21 +35,21 @@ class FifoTopicService {
 
     private final FifoTopicRepository repository;
     private final PushRepository pushes;
-    private final Shards shards;
-    private final Transactions transactions;
-    private final UniqueIds ids;
-    private final Clocks clocks;
+    private final ShardRunner shardRunner;
+    private final TransactionRunner transactions;
+    private final UniqueIdGenerator ids;
+    private final ClockRegistry clocks;
 
     FifoTopicService(
             FifoTopicRepository repository,
             PushRepository pushes,
-            Shards shards,
-            Transactions transactions,
-            UniqueIds ids,
-            Clocks clocks) {
+            ShardRunner shardRunner,
+            TransactionRunner transactions,
+            UniqueIdGenerator ids,
+            ClockRegistry clocks) {
         this.repository = repository;
         this.pushes = pushes;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
         this.transactions = transactions;
         this.ids = ids;
         this.clocks = clocks;
@@ -114,7 +114,7 @@ class FifoTopicService {
             return 0;
         }
         Set<Long> existing = Set.copyOf(transactions.call(pushes::topics));
-        return shards
+        return shardRunner
                 .maintain(
                         sequences,
                         Sequence::topicId,
@@ -130,7 +130,8 @@ class FifoTopicService {
     private int removeExpired(Sequence sequence, boolean topicExists) {
         int removed = repository.deleteExpired(
                 sequence.topicId(), topicExists ? clocks.times().earliest() : Long.MAX_VALUE);
-        if (UniqueIds.millisOf(sequence.last()) + IDLE_MILLIS < clocks.service().now()) {
+        if (UniqueIdGenerator.millisOf(sequence.last()) + IDLE_MILLIS
+                < clocks.service().now()) {
             repository.deleteSequence(sequence);
         }
         return removed;

@@ -18,9 +18,9 @@ final class InFlightPushes {
     private static final long OVERHEAD_BYTES = 2 << 10;
 
     /** A push in progress on this server. */
-    record InFlightPush(Push push, Lease lease, Permit permit) {
+    record InFlightPush(Push push, PushLease lease, Permit permit) {
 
-        InFlightPush withLease(Lease renewed) {
+        InFlightPush withLease(PushLease renewed) {
             return new InFlightPush(push, renewed, permit);
         }
 
@@ -61,7 +61,7 @@ final class InFlightPushes {
     }
 
     private record Key(long publicationId, long subscriptionId) {
-        static Key of(Lease lease) {
+        static Key of(PushLease lease) {
             return new Key(lease.publicationId(), lease.subscriptionId());
         }
     }
@@ -152,12 +152,12 @@ final class InFlightPushes {
     }
 
     /** Registers the new lease of a push, unless the push has ended. */
-    synchronized void renew(Lease lease) {
+    synchronized void renew(PushLease lease) {
         inProgress.computeIfPresent(Key.of(lease), (key, present) -> present.withLease(lease));
     }
 
     /** Whether a push is in progress, under this lease or another. */
-    synchronized boolean contains(Lease lease) {
+    synchronized boolean contains(PushLease lease) {
         return inProgress.containsKey(Key.of(lease));
     }
 

@@ -8,12 +8,12 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
-import dev.polyqueue.engine.topic.PushAttempts.Result;
-import dev.polyqueue.engine.topic.PushAttempts.Retry;
-import dev.polyqueue.engine.topic.PushAttempts.Target;
+import dev.polyqueue.engine.topic.PushAttemptRunner.Result;
+import dev.polyqueue.engine.topic.PushAttemptRunner.Retry;
+import dev.polyqueue.engine.topic.PushAttemptRunner.Target;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
 import java.util.ArrayList;
@@ -51,11 +51,11 @@ public final class Publisher {
     private final MessageService messages;
     private final PushService store;
     private final BacklogService backlogs;
-    private final PushAttempts attempts;
+    private final PushAttemptRunner attemptRunner;
     private final Dispatcher dispatcher;
     private final MemoryBudget memory;
-    private final UniqueIds ids;
-    private final Clocks clocks;
+    private final UniqueIdGenerator ids;
+    private final ClockRegistry clocks;
     private final Executor lookups;
 
     /**
@@ -66,16 +66,16 @@ public final class Publisher {
             MessageService messages,
             PushService store,
             BacklogService backlogs,
-            PushAttempts attempts,
+            PushAttemptRunner attemptRunner,
             Dispatcher dispatcher,
             MemoryBudget memory,
-            UniqueIds ids,
-            Clocks clocks,
+            UniqueIdGenerator ids,
+            ClockRegistry clocks,
             @Qualifier("applicationTaskExecutor") Executor lookups) {
         this.messages = messages;
         this.store = store;
         this.backlogs = backlogs;
-        this.attempts = attempts;
+        this.attemptRunner = attemptRunner;
         this.dispatcher = dispatcher;
         this.memory = memory;
         this.ids = ids;
@@ -135,7 +135,7 @@ public final class Publisher {
             for (Entry entry : entries) {
                 Published published = Objects.requireNonNull(results.get(deduplicationId(entry)));
                 if (remaining.remove(deduplicationId(entry)) == null || !sequencing.isAccepted()) {
-                    attempts.reportDeduplicated(topic, published.id(), entry.draft());
+                    attemptRunner.reportDeduplicated(topic, published.id(), entry.draft());
                 }
                 inOrder.add(published);
             }
@@ -214,7 +214,7 @@ public final class Publisher {
             }
             return store.add(new Add(topic.id(), stored, pushes, sequencing), toQueues, () -> {
                 for (int i = 0; i < entries.size(); i++) {
-                    attempts.reportPublished(
+                    attemptRunner.reportPublished(
                             topic, publications.get(i), entries.get(i).subscriptions());
                 }
             });
@@ -232,7 +232,7 @@ public final class Publisher {
                 if (queue == null) {
                     addExternal(push);
                 } else {
-                    addToSubscribedQueue(push, attempts.target(push, queue));
+                    addToSubscribedQueue(push, attemptRunner.target(push, queue));
                 }
             }
             if (pushes.size() > before) {
@@ -262,7 +262,7 @@ public final class Publisher {
                 addToQueue(push, target.queue(), Result.delivered(push));
                 return;
             }
-            Result result = attempts.failed(push, target.refusal());
+            Result result = attemptRunner.failed(push, target.refusal());
             Retry retry = result.retry();
             if (retry != null) {
                 pushes.add(new NewPush(push.leaseUntil(retry.dueAt()), 1));
@@ -271,7 +271,7 @@ public final class Publisher {
             } else if (result.queue() == null) {
                 report(push, result);
             } else {
-                addDeadLetter(push, attempts.deadLetterTarget(push, result.queue()), result);
+                addDeadLetter(push, attemptRunner.deadLetterTarget(push, result.queue()), result);
             }
         }
 
@@ -290,7 +290,7 @@ public final class Publisher {
                 leaveToDispatcher(push);
                 return;
             }
-            PushSender sender = attempts.pushSender(push);
+            PushSender sender = attemptRunner.pushSender(push);
             NewMessage message = sender.write(push, queue);
             if (message.body() != push.publication().draft().body()) {
                 long bytes = written.bytes() + message.bytes();
@@ -308,7 +308,7 @@ public final class Publisher {
         }
 
         private void report(Push push, Result result) {
-            afterCommit.add(() -> attempts.report(push, result));
+            afterCommit.add(() -> attemptRunner.report(push, result));
         }
 
         private void leaveToDispatcher(Push push) {

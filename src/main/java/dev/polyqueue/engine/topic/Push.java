@@ -14,8 +14,8 @@ public record Push(Topic topic, Subscription subscription, Publication publicati
     }
 
     /** Returns a lease on this push that expires at the given time, in epoch milliseconds. */
-    Lease leaseUntil(long time) {
-        return new Lease(topic.id(), publication.id(), subscription.id(), time);
+    PushLease leaseUntil(long time) {
+        return new PushLease(topic.id(), publication.id(), subscription.id(), time);
     }
 
     /** The outcome of one attempt. */

@@ -53,10 +53,11 @@ class PushBatchService implements JointWrite.Writer<PushChange> {
             disk.require(adds.stream().mapToLong(Add::bytes).sum());
             repository.insert(adds);
         }
-        List<Lease> ends = only(End.class, changes).stream().map(End::lease).toList();
-        Set<Lease> ended = new HashSet<>(ends.isEmpty() ? List.of() : repository.end(ends));
+        List<PushLease> ends = only(End.class, changes).stream().map(End::lease).toList();
+        Set<PushLease> ended = new HashSet<>(ends.isEmpty() ? List.of() : repository.end(ends));
         List<Postpone> postponements = only(Postpone.class, changes);
-        Set<Lease> postponed = new HashSet<>(postponements.isEmpty() ? List.of() : repository.postpone(postponements));
+        Set<PushLease> postponed =
+                new HashSet<>(postponements.isEmpty() ? List.of() : repository.postpone(postponements));
 
         List<Boolean> applied = new ArrayList<>(changes.size());
         for (PushChange change : changes) { // if two changes have the same lease, only one is applied

@@ -56,12 +56,12 @@ sealed interface PushChange {
      * @param lease expires when the push is due
      * @param failures number of failed attempts so far
      */
-    record NewPush(Lease lease, int failures) {}
+    record NewPush(PushLease lease, int failures) {}
 
     /**
      * Removes a push, and its message if this was the last push. Refused if the push has been leased again or is gone.
      */
-    record End(Lease lease) implements PushChange {
+    record End(PushLease lease) implements PushChange {
 
         @Override
         public long topicId() {
@@ -74,7 +74,7 @@ sealed interface PushChange {
      *
      * @param dueAt epoch milliseconds
      */
-    record Postpone(Lease lease, FailureCounts failures, long dueAt) implements PushChange {
+    record Postpone(PushLease lease, FailureCounts failures, long dueAt) implements PushChange {
 
         @Override
         public long topicId() {

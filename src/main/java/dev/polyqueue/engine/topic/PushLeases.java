@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
-import dev.polyqueue.engine.topic.PushAttempts.Result;
+import dev.polyqueue.engine.topic.PushAttemptRunner.Result;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,14 +23,14 @@ final class PushLeases {
 
     private final PushService store;
     private final InFlightPushes inFlight;
-    private final PushAttempts attempts;
-    private final Clocks clocks;
+    private final PushAttemptRunner attemptRunner;
+    private final ClockRegistry clocks;
     private volatile CompletableFuture<?> latestChange = CompletableFuture.completedFuture(null);
 
-    PushLeases(PushService store, InFlightPushes inFlight, PushAttempts attempts, Clocks clocks) {
+    PushLeases(PushService store, InFlightPushes inFlight, PushAttemptRunner attemptRunner, ClockRegistry clocks) {
         this.store = store;
         this.inFlight = inFlight;
-        this.attempts = attempts;
+        this.attemptRunner = attemptRunner;
         this.clocks = clocks;
     }
 
@@ -76,7 +76,8 @@ final class PushLeases {
         if (current == null) {
             return CompletableFuture.completedFuture(false);
         }
-        return attempts.settle(current, result)
+        return attemptRunner
+                .settle(current, result)
                 .thenCompose(settled -> settled
                         ? CompletableFuture.completedFuture(true)
                         : registered().thenCompose(registered -> settleIfRenewed(current, result)));

@@ -244,8 +244,8 @@ class PushRepository {
                 .update();
         List<NewPush> pushes =
                 adds.stream().flatMap(add -> add.pushes().stream()).toList();
-        List<Lease> leases = pushes.stream().map(NewPush::lease).toList();
-        withLeases(part.insert(jdbc, INSERT_PUSHES, longs(leases, Lease::topicId)), leases)
+        List<PushLease> leases = pushes.stream().map(NewPush::lease).toList();
+        withLeases(part.insert(jdbc, INSERT_PUSHES, longs(leases, PushLease::topicId)), leases)
                 .param("failures", ints(pushes, NewPush::failures))
                 .update();
     }
@@ -290,7 +290,7 @@ class PushRepository {
 
     /** Leases the pushes whose due time is unchanged, and returns them. */
     List<DuePush> lease(List<DuePush> wanted) {
-        Set<Lease> granted = byTopic(wanted, push -> push.lease().topicId())
+        Set<PushLease> granted = byTopic(wanted, push -> push.lease().topicId())
                 .flatMap(shard -> leases(withLeases(
                                 shard.sql(jdbc, LEASE),
                                 shard.rows().stream().map(DuePush::lease).toList())
@@ -320,14 +320,14 @@ class PushRepository {
     }
 
     /** Deletes the pushes that still have the given leases, and returns those leases. */
-    List<Lease> end(List<Lease> leases) {
-        return deleteFinishedPublications(byTopic(leases, Lease::topicId)
+    List<PushLease> end(List<PushLease> leases) {
+        return deleteFinishedPublications(byTopic(leases, PushLease::topicId)
                 .flatMap(shard -> leases(withLeases(shard.sql(jdbc, END), shard.rows())))
                 .toList());
     }
 
     /** Postpones the pushes that still have the given leases, and returns those leases. */
-    List<Lease> postpone(List<Postpone> changes) {
+    List<PushLease> postpone(List<Postpone> changes) {
         return byTopic(changes, Postpone::topicId)
                 .flatMap(shard -> leases(withLeases(
                                 shard.sql(jdbc, POSTPONE),
@@ -343,7 +343,7 @@ class PushRepository {
     }
 
     int discard(long topicId, long subscriptionId) {
-        List<Lease> discarded = Shard.of(topicId, List.of())
+        List<PushLease> discarded = Shard.of(topicId, List.of())
                 .sql(jdbc, DISCARD)
                 .param("topicId", topicId)
                 .param("subscriptionId", subscriptionId)
@@ -372,7 +372,7 @@ class PushRepository {
     }
 
     /** Deletes the messages of the ended pushes, unless they have other pushes left. Returns its argument. */
-    private List<Lease> deleteFinishedPublications(List<Lease> ended) {
+    private List<PushLease> deleteFinishedPublications(List<PushLease> ended) {
         byTopic(publicationsOf(ended.stream()), PublicationKey::topicId).forEach(shard -> {
             withPublications(LOCK_PUBLICATIONS, shard).query(row -> {});
             withPublications(DELETE_PUBLICATIONS, shard).update();
@@ -380,7 +380,7 @@ class PushRepository {
         return ended;
     }
 
-    private static List<PublicationKey> publicationsOf(Stream<Lease> pushes) {
+    private static List<PublicationKey> publicationsOf(Stream<PushLease> pushes) {
         return pushes.map(push -> new PublicationKey(push.topicId(), push.publicationId()))
                 .distinct()
                 .toList();
@@ -397,20 +397,20 @@ class PushRepository {
                 .param("publicationId", longs(publications.rows(), PublicationKey::publicationId));
     }
 
-    private static Stream<Lease> leases(StatementSpec statement) {
+    private static Stream<PushLease> leases(StatementSpec statement) {
         return statement.query((row, n) -> leaseOf(row)).list().stream();
     }
 
-    private static StatementSpec withLeases(StatementSpec statement, List<Lease> leases) {
+    private static StatementSpec withLeases(StatementSpec statement, List<PushLease> leases) {
         return statement
-                .param("topicId", longs(leases, Lease::topicId))
-                .param("publicationId", longs(leases, Lease::publicationId))
-                .param("subscriptionId", longs(leases, Lease::subscriptionId))
-                .param("dueAt", longs(leases, Lease::until));
+                .param("topicId", longs(leases, PushLease::topicId))
+                .param("publicationId", longs(leases, PushLease::publicationId))
+                .param("subscriptionId", longs(leases, PushLease::subscriptionId))
+                .param("dueAt", longs(leases, PushLease::until));
     }
 
-    private static Lease leaseOf(ResultSet row) throws SQLException {
-        return new Lease(
+    private static PushLease leaseOf(ResultSet row) throws SQLException {
+        return new PushLease(
                 row.getLong("topic_id"),
                 row.getLong("publication_id"),
                 row.getLong("subscription_id"),

@@ -101,7 +101,7 @@ class PushService implements MeterBinder, AutoCloseable {
     }
 
     /** Leases pushes and reads their messages in one transaction, see {@link #lease} and {@link #read}. */
-    CompletableFuture<Map<Lease, Publication>> leaseAndRead(List<DuePush> pushes) {
+    CompletableFuture<Map<PushLease, Publication>> leaseAndRead(List<DuePush> pushes) {
         return submitUnlessEmpty(
                 pushes,
                 wanted -> {
@@ -131,17 +131,17 @@ class PushService implements MeterBinder, AutoCloseable {
      * Removes a push, and its message if this was the last push. False if the lease has expired and the push was leased
      * again.
      */
-    CompletableFuture<Boolean> end(Lease lease) {
+    CompletableFuture<Boolean> end(PushLease lease) {
         return submit(new End(lease));
     }
 
-    /** Removes a push and sends a message, in one commit. False as for {@link #end(Lease)}; then nothing is sent. */
-    CompletableFuture<Boolean> end(Lease lease, List<SendRequest> toQueues) {
+    /** Removes a push and sends a message, in one commit. False as for {@link #end(PushLease)}; then nothing is sent. */
+    CompletableFuture<Boolean> end(PushLease lease, List<SendRequest> toQueues) {
         return messages.send(toQueues, jointly(new End(lease), () -> {})).thenApply(sent -> !sent.isEmpty());
     }
 
-    /** Postpones a push until it is due again. False as for {@link #end(Lease)}. */
-    CompletableFuture<Boolean> postpone(Lease lease, FailureCounts failures, long dueAt) {
+    /** Postpones a push until it is due again. False as for {@link #end(PushLease)}. */
+    CompletableFuture<Boolean> postpone(PushLease lease, FailureCounts failures, long dueAt) {
         return submit(new Postpone(lease, failures, dueAt));
     }
 

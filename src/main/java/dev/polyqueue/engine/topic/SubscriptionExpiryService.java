@@ -1,8 +1,8 @@
 package dev.polyqueue.engine.topic;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicRepository.Expiry;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -14,11 +14,11 @@ class SubscriptionExpiryService {
 
     private final TopicRepository repository;
     private final TopicService topics;
-    private final Transactions transactions;
-    private final Clocks clocks;
+    private final TransactionRunner transactions;
+    private final ClockRegistry clocks;
 
     SubscriptionExpiryService(
-            TopicRepository repository, TopicService topics, Transactions transactions, Clocks clocks) {
+            TopicRepository repository, TopicService topics, TransactionRunner transactions, ClockRegistry clocks) {
         this.repository = repository;
         this.topics = topics;
         this.transactions = transactions;
@@ -27,7 +27,7 @@ class SubscriptionExpiryService {
 
     @Scheduled(fixedDelay = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
     void removeExpired() {
-        Clocks.Times times = clocks.times();
+        ClockRegistry.Times times = clocks.times();
         for (Expiry expiry : transactions.call(() -> repository.findExpiries(Instant.ofEpochMilli(times.latest())))) {
             if (expiry.at().toEpochMilli() <= times.of(expiry.account())) {
                 topics.edit(expiry.topic(), locked -> removeExpired(locked, clocks.now(expiry.account())));

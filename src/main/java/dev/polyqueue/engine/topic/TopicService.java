@@ -1,11 +1,11 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.transaction.ChangeCounter;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,18 +30,18 @@ public class TopicService {
     private final TopicCache cache;
     private final TopicLoader loader;
     private final PushRepository pushes;
-    private final Confirmations confirmations;
+    private final ConfirmationStore confirmations;
     private final ChangeCounter changes;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     TopicService(
             TopicRepository repository,
             TopicCache cache,
             TopicLoader loader,
             PushRepository pushes,
-            Confirmations confirmations,
+            ConfirmationStore confirmations,
             ChangeCounter changes,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.repository = repository;
         this.cache = cache;
         this.loader = loader;
@@ -65,7 +65,7 @@ public class TopicService {
     /** Creates the topic; empty if the key is taken (the caller then compares with {@link #find}). */
     @Transactional
     public Optional<Topic> create(TopicKey key, TopicDefinition definition) {
-        Transactions.afterCommit(cache::clear); // another server may have deleted a topic with this key
+        TransactionRunner.afterCommit(cache::clear); // another server may have deleted a topic with this key
         return find(key).isPresent()
                 ? Optional.empty()
                 : Optional.of(save(repository.save(new TopicEntity(key, definition, now(key)))));
@@ -149,7 +149,7 @@ public class TopicService {
                         topic,
                         now(key),
                         () -> {
-                            Transactions.afterCommit(cache::clear);
+                            TransactionRunner.afterCommit(cache::clear);
                             flush();
                         },
                         (subscription, draft) -> confirmations.store(topic.toTopic(), subscription, draft))));
@@ -210,7 +210,7 @@ public class TopicService {
 
     /** Locks a topic. Clears the cache after the commit, even if the transaction found no topic or changed nothing. */
     private Optional<TopicEntity> lock(TopicKey key) {
-        Transactions.afterCommit(cache::clear);
+        TransactionRunner.afterCommit(cache::clear);
         return repository.lock(key);
     }
 

@@ -32,7 +32,7 @@ public final class DefinitionCache<K, V> {
     public Optional<V> load(K key, Supplier<Optional<V>> reader) {
         long before = evictions.get();
         Optional<V> found = reader.get();
-        found.ifPresent(value -> Transactions.afterCommit(() -> store(key, value, before)));
+        found.ifPresent(value -> TransactionRunner.afterCommit(() -> store(key, value, before)));
         return found;
     }
 

@@ -7,11 +7,12 @@ import java.util.function.Supplier;
 /** Runs individual transactions on a bounded thread pool, for callers that must not block. */
 public final class TransactionExecutor implements AutoCloseable {
 
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
     private final WorkerPool pool;
 
     /** @param name for its threads */
-    public TransactionExecutor(String name, int threadCount, Transactions transactions, DatabaseTimeouts timeouts) {
+    public TransactionExecutor(
+            String name, int threadCount, TransactionRunner transactions, DatabaseTimeouts timeouts) {
         this.transactions = transactions;
         this.pool = WorkerPool.fixed(name, threadCount, timeouts.request());
     }

@@ -1,7 +1,7 @@
 package dev.polyqueue.engine.workrequest;
 
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
 import java.time.Instant;
@@ -23,9 +23,9 @@ public class WorkRequestService {
             new Position(Instant.parse("9999-01-01T00:00:00Z").toEpochMilli(), "");
 
     private final WorkRequestRepository repository;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    WorkRequestService(WorkRequestRepository repository, Clocks clocks) {
+    WorkRequestService(WorkRequestRepository repository, ClockRegistry clocks) {
         this.repository = repository;
         this.clocks = clocks;
     }

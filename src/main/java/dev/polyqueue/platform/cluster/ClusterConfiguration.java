@@ -1,10 +1,10 @@
 package dev.polyqueue.platform.cluster;
 
-import dev.polyqueue.engine.message.ReceiptHandles;
-import dev.polyqueue.engine.queue.Wakeups;
+import dev.polyqueue.engine.message.ReceiptHandleCodec;
+import dev.polyqueue.engine.queue.WakeupNotifier;
 import dev.polyqueue.engine.time.SteadyClock;
-import dev.polyqueue.engine.time.UniqueIds;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.database.DatabaseStart;
 import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
@@ -23,16 +23,16 @@ class ClusterConfiguration {
      * other clients get, so servers rely on polling.
      */
     @Bean
-    Wakeups wakeups(
+    WakeupNotifier wakeupNotifier(
             PolyqueueSettings settings,
             DatabaseStart database,
             JdbcClient jdbc,
             PlatformTransactionManager transactions,
             ClusterRow cluster) {
         if (!settings.database().isGiven() || !settings.cluster().notifications() || database.sharesSessions()) {
-            return Wakeups.NONE;
+            return WakeupNotifier.NONE;
         }
-        return new NotifiedWakeups(
+        return new PostgresWakeupNotifier(
                 () -> database.connect(
                         DatabaseStatistics.LISTENER, settings.database().timeout()),
                 jdbc,
@@ -41,18 +41,18 @@ class ClusterConfiguration {
     }
 
     @Bean
-    ClusterRow cluster(JdbcClient jdbc, Transactions transactions) {
+    ClusterRow cluster(JdbcClient jdbc, TransactionRunner transactions) {
         return transactions.call(() -> ClusterRow.join(jdbc));
     }
 
     /** Uses the cluster's secret, so that all servers accept each other's receipt handles. */
     @Bean
-    ReceiptHandles receiptHandles(ClusterRow cluster) {
-        return new ReceiptHandles(cluster.receiptSecret());
+    ReceiptHandleCodec receiptHandleCodec(ClusterRow cluster) {
+        return new ReceiptHandleCodec(cluster.receiptSecret());
     }
 
     @Bean
-    UniqueIds uniqueIds(ClusterRow cluster, SteadyClock clock) {
-        return new UniqueIds(cluster.serverNumber(), clock);
+    UniqueIdGenerator uniqueIdGenerator(ClusterRow cluster, SteadyClock clock) {
+        return new UniqueIdGenerator(cluster.serverNumber(), clock);
     }
 }

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.Outage;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
 import dev.polyqueue.platform.database.citus.CitusSetup;
@@ -26,7 +26,7 @@ class CitusWorkerMonitor {
 
     private final JdbcClient jdbc;
     private final CitusRepository citus;
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
     private final Distribution distribution;
     private final DatabaseMaintenance maintenance;
     private final DatabaseStatus status;
@@ -36,7 +36,7 @@ class CitusWorkerMonitor {
     CitusWorkerMonitor(
             JdbcClient jdbc,
             CitusRepository citus,
-            Transactions transactions,
+            TransactionRunner transactions,
             Distribution distribution,
             DatabaseMaintenance maintenance,
             DatabaseStatus status,

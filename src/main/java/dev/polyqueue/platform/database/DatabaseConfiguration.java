@@ -10,7 +10,7 @@ import dev.polyqueue.engine.transaction.DiskSpace;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.engine.transaction.TransactionRetry;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.lang.reflect.Method;
@@ -109,20 +109,20 @@ class DatabaseConfiguration {
     }
 
     @Bean
-    Transactions transactions(PlatformTransactionManager manager, DatabaseTimeouts timeouts) {
-        return new Transactions(new TransactionTemplate(manager), timeouts);
+    TransactionRunner transactionRunner(PlatformTransactionManager manager, DatabaseTimeouts timeouts) {
+        return new TransactionRunner(new TransactionTemplate(manager), timeouts);
     }
 
     /** Runs queries that take a few milliseconds regardless of the queue's size. */
     @Bean
-    TransactionExecutor shortTransactions(Transactions transactions, DatabaseTimeouts timeouts) {
+    TransactionExecutor shortTransactions(TransactionRunner transactions, DatabaseTimeouts timeouts) {
         return new TransactionExecutor("query", 3, transactions, timeouts);
     }
 
     /** Runs work that changes a whole queue, so that it does not delay the short queries. */
     @Bean
     TransactionExecutor longTransactions(PlatformTransactionManager manager, DatabaseTimeouts timeouts) {
-        return new TransactionExecutor("scan", 2, Transactions.forWholeQueue(manager, timeouts), timeouts);
+        return new TransactionExecutor("scan", 2, TransactionRunner.forWholeQueue(manager, timeouts), timeouts);
     }
 
     /** Runs the requests that read or count messages, so that they take neither all of Tomcat's threads nor all connections. */

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.metrics;
 
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.database.DatabaseStatistics;
@@ -49,9 +49,9 @@ class MetricsConfiguration {
 
     @Bean
     QueueCollector queueCollector(
-            MessageEventCounts eventCounts, DepthCache depths, Settings settings, PrometheusRegistry registry) {
+            MessageEventCounter eventCounter, DepthCache depths, Settings settings, PrometheusRegistry registry) {
         QueueCollector collector =
-                new QueueCollector(depths, settings.refresh(), new ReportedQueues(eventCounts, settings.queues()));
+                new QueueCollector(depths, settings.refresh(), new ReportedQueues(eventCounter, settings.queues()));
         registry.register(collector);
         return collector;
     }
@@ -69,23 +69,24 @@ class MetricsConfiguration {
 
     /** Limits the number of queues that appear as tag values of the OCI meters. */
     @Bean
-    BoundedTags ociQueues(Settings settings) {
-        return new BoundedTags("oci_queue.", settings.queues(), "resourceId");
+    TagCardinalityFilter ociQueues(Settings settings) {
+        return new TagCardinalityFilter("oci_queue.", settings.queues(), "resourceId");
     }
 
     @Bean
-    BoundedTags measuredFunctions(Settings settings) {
-        return new BoundedTags("polyqueue.function.", settings.queues(), "function", "account", "region");
+    TagCardinalityFilter measuredFunctions(Settings settings) {
+        return new TagCardinalityFilter("polyqueue.function.", settings.queues(), "function", "account", "region");
     }
 
     @Bean
-    BoundedTags measuredMappings(Settings settings) {
-        return new BoundedTags("polyqueue.mapping.", settings.queues(), "function", "account", "region", "queue");
+    TagCardinalityFilter measuredMappings(Settings settings) {
+        return new TagCardinalityFilter(
+                "polyqueue.mapping.", settings.queues(), "function", "account", "region", "queue");
     }
 
     @Bean
-    MeterBinder waitingReceivers(Receivers receivers) {
-        return registry -> Gauge.builder("polyqueue.receivers.waiting", receivers, Receivers::waiting)
+    MeterBinder waitingReceivers(ReceiverRegistry receivers) {
+        return registry -> Gauge.builder("polyqueue.receivers.waiting", receivers, ReceiverRegistry::waiting)
                 .description("long polls waiting on this server")
                 .register(registry);
     }

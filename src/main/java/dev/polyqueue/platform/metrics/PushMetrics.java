@@ -45,7 +45,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
     private record Counts(LongAdder published, LongAdder skipped, LongAdder discarded, LongAdder[] pushes) {
 
         Counts() {
-            this(new LongAdder(), new LongAdder(), new LongAdder(), MessageEventCounts.zeros(OUTCOMES.length));
+            this(new LongAdder(), new LongAdder(), new LongAdder(), MessageEventCounter.zeros(OUTCOMES.length));
         }
     }
 

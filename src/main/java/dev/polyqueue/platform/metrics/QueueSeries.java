@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.metrics;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.metrics;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ final class ReportedQueues {
             .thenComparing(depth -> depth.key().name())
             .thenComparing(depth -> depth.key().toString());
 
-    private final MessageEventCounts eventCounts;
+    private final MessageEventCounter eventCounter;
     private final int max;
     private final Map<Long, QueueKey> withOwnSeries = new HashMap<>();
     /** The event counts already included in the sums, by queue ID. */
@@ -36,8 +36,8 @@ final class ReportedQueues {
     private Set<Long> lastCounted = Set.of();
 
     /** @param max the maximum number of queues with their own series */
-    ReportedQueues(MessageEventCounts eventCounts, int max) {
-        this.eventCounts = eventCounts;
+    ReportedQueues(MessageEventCounter eventCounter, int max) {
+        this.eventCounter = eventCounter;
         this.max = max;
     }
 
@@ -48,7 +48,7 @@ final class ReportedQueues {
                 .filter(id -> !existing.contains(id))
                 .toList()) {
             withOwnSeries.remove(deleted);
-            countsInSums.put(deleted, eventCounts.of(deleted)); // already reported in its own series
+            countsInSums.put(deleted, eventCounter.of(deleted)); // already reported in its own series
         }
         if (withOwnSeries.size() < Math.min(max, depths.size())) {
             depths.stream()
@@ -67,12 +67,12 @@ final class ReportedQueues {
      * count.
      */
     private void forgetDeleted(Set<Long> existing) {
-        Set<Long> unknown = new HashSet<>(eventCounts.queues());
+        Set<Long> unknown = new HashSet<>(eventCounter.queues());
         unknown.removeAll(existing);
         for (long id : unknown) {
             if (missingBefore.contains(id)) {
                 addNewEvents(id);
-                eventCounts.forget(id);
+                eventCounter.forget(id);
                 countsInSums.remove(id);
             }
         }
@@ -91,7 +91,7 @@ final class ReportedQueues {
 
     /** The events of a queue that are not included in the sums, in the order of {@link Event}. */
     long[] counts(long queueId) {
-        long[] counts = eventCounts.of(queueId);
+        long[] counts = eventCounter.of(queueId);
         long[] inSums = countsInSums.get(queueId);
         for (int i = 0; inSums != null && i < counts.length; i++) {
             counts[i] -= inSums[i];
@@ -104,7 +104,7 @@ final class ReportedQueues {
      * are left out, since they may still get their own series.
      */
     long[] others() {
-        for (long id : eventCounts.queues()) {
+        for (long id : eventCounter.queues()) {
             if (lastCounted.contains(id) && !hasOwnSeries(id)) {
                 addNewEvents(id);
             }
@@ -114,7 +114,7 @@ final class ReportedQueues {
 
     /** Adds the events of a queue to the sums, except those that are already included. */
     private void addNewEvents(long queueId) {
-        long[] now = eventCounts.of(queueId);
+        long[] now = eventCounter.of(queueId);
         long[] before = countsInSums.put(queueId, now);
         for (int i = 0; i < now.length; i++) {
             others[i] += now[i] - (before == null ? 0 : before[i]);

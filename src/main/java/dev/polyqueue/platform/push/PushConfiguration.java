@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.topic.PushLimits;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.http.AccessControl;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -51,13 +51,13 @@ class PushConfiguration {
             PushSettings settings,
             AccessControl access,
             @Qualifier(EXECUTOR) Executor executor,
-            AccountWarnings warnings) {
-        Destinations destinations = Destinations.of(settings.hosts(), !access.isSecured());
-        return new PushPolicy(destinations, SystemDefaultDnsResolver.INSTANCE, executor, LOOKUP_TIMEOUT, warnings);
+            AccountWarningLog warnings) {
+        HostAllowList allowList = HostAllowList.of(settings.hosts(), !access.isSecured());
+        return new PushPolicy(allowList, SystemDefaultDnsResolver.INSTANCE, executor, LOOKUP_TIMEOUT, warnings);
     }
 
     @Bean
-    PushLog pushLog(@Qualifier(EXECUTOR) Executor executor, AccountWarnings warnings) {
+    PushLog pushLog(@Qualifier(EXECUTOR) Executor executor, AccountWarningLog warnings) {
         return new PushLog(
                 System::nanoTime, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, executor), warnings);
     }

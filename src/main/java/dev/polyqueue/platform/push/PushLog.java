@@ -3,7 +3,7 @@ package dev.polyqueue.platform.push;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.log.LogRateLimiter;
 import java.time.Duration;
 import java.util.Map;
@@ -29,7 +29,7 @@ public final class PushLog {
 
     private final LongSupplier nanoTime;
     private final Executor delayedExecutor;
-    private final AccountWarnings warnings;
+    private final AccountWarningLog warnings;
     private final LogRateLimiter logLimiter;
     private final Map<Long, State> bySubscription = new ConcurrentHashMap<>();
     private @Nullable Push latestDropped;
@@ -49,7 +49,7 @@ public final class PushLog {
      * @param nanoTime like {@link System#nanoTime}
      * @param delayedExecutor runs tasks with a delay of one minute
      */
-    PushLog(LongSupplier nanoTime, Executor delayedExecutor, AccountWarnings warnings) {
+    PushLog(LongSupplier nanoTime, Executor delayedExecutor, AccountWarningLog warnings) {
         this.nanoTime = nanoTime;
         this.delayedExecutor = delayedExecutor;
         this.warnings = warnings;

@@ -2,7 +2,7 @@ package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -28,11 +28,11 @@ public final class PushPolicy implements DnsResolver {
 
     private static final Logger log = LoggerFactory.getLogger(PushPolicy.class);
 
-    private final Destinations destinations;
+    private final HostAllowList allowList;
     private final DnsResolver dns;
     private final Executor executor;
     private final Duration timeout;
-    private final AccountWarnings warnings;
+    private final AccountWarningLog warnings;
     private final Map<String, CompletableFuture<@Nullable Exception>> lookups = new ConcurrentHashMap<>();
 
     /**
@@ -40,8 +40,8 @@ public final class PushPolicy implements DnsResolver {
      * @param timeout how long a subscribe request waits for the lookup
      */
     PushPolicy(
-            Destinations destinations, DnsResolver dns, Executor executor, Duration timeout, AccountWarnings warnings) {
-        this.destinations = destinations;
+            HostAllowList allowList, DnsResolver dns, Executor executor, Duration timeout, AccountWarningLog warnings) {
+        this.allowList = allowList;
         this.dns = dns;
         this.executor = executor;
         this.timeout = timeout;
@@ -51,12 +51,12 @@ public final class PushPolicy implements DnsResolver {
     /** @throws ForbiddenHostException if messages may not be posted to one of the host's addresses */
     @Override
     public InetAddress[] resolve(String host) throws UnknownHostException {
-        if (!destinations.allowsByName(host) && !destinations.allowsAnyByAddress()) {
+        if (!allowList.allowsByName(host) && !allowList.allowsAnyByAddress()) {
             throw new ForbiddenHostException(host); // no DNS query, which could itself leak data
         }
         InetAddress[] addresses = dns.resolve(host);
         for (InetAddress address : addresses) {
-            if (!destinations.allows(host, address)) {
+            if (!allowList.allows(host, address)) {
                 throw new ForbiddenHostException(host + " (" + address.getHostAddress() + ")");
             }
         }
@@ -76,7 +76,7 @@ public final class PushPolicy implements DnsResolver {
      */
     public void checkEndpoint(Subscription.Endpoint endpoint, Function<String, RuntimeException> refusal) {
         String host = hostOf(endpoint);
-        if (host != null && !destinations.privateNetworks() && !destinations.allowsByName(host)) {
+        if (host != null && !allowList.privateNetworks() && !allowList.allowsByName(host)) {
             boolean allowed = lookUp(host)
                     .thenApply(Objects::isNull)
                     .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
@@ -91,7 +91,7 @@ public final class PushPolicy implements DnsResolver {
     /** Logs a warning if a new subscription cannot receive messages. Does not block. */
     public void warnIfForbidden(TopicKey topic, Subscription.Draft subscription) {
         String host = hostOf(subscription.endpoint());
-        if (host != null && destinations.privateNetworks()) {
+        if (host != null && allowList.privateNetworks()) {
             var unused = lookUp(host).thenAccept(failure -> {
                 if (failure instanceof ForbiddenHostException) {
                     String warning = "Subscription %s of topic %s will receive no messages: %s"

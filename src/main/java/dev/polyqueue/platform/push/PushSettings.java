@@ -40,6 +40,6 @@ record PushSettings(
 
     /** Refuses invalid hosts. */
     PushSettings {
-        Destinations.of(hosts, false);
+        HostAllowList.of(hosts, false);
     }
 }

@@ -11,12 +11,12 @@ import org.springframework.context.annotation.Import;
 /** Defines this package's beans, except those that {@link KeysFile} registers. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(KeysSettings.class)
-@Import(KeysJobs.class)
+@Import(KeyRefreshScheduler.class)
 class KeysConfiguration {
 
     @Bean
-    MessageQuotas messageQuotas(
-            KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<QueueNames> names) {
-        return new MessageQuotas(keys, depths, queues, names);
+    MessageQuotaCounter messageQuotaCounter(
+            KeysFile keys, DepthCache depths, QueueService queues, ObjectProvider<QueueNameResolver> names) {
+        return new MessageQuotaCounter(keys, depths, queues, names);
     }
 }

@@ -32,14 +32,14 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
 
-    private final List<Keys<?>> apis;
-    private final Users users = new Users();
+    private final List<KeyRing<?>> apis;
+    private final UserDirectory users = new UserDirectory();
     private @Nullable String name;
     private FileVersions files = new FileVersions();
 
     /** @param formats the formats of the APIs that can have a section */
     public KeysFile(List<KeyFormat<?>> formats) {
-        this.apis = formats.stream().<Keys<?>>map(Keys::new).toList();
+        this.apis = formats.stream().<KeyRing<?>>map(KeyRing::new).toList();
     }
 
     /** @throws InvalidSettingException with all mistakes, one per line */
@@ -54,13 +54,13 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         } else if (secured) {
             logClosedApis("a keys file");
         }
-        context.registerBean(Users.class, () -> users);
-        apis.forEach(keys -> context.registerBean(keys.format().section() + "Keys", Keys.class, () -> keys));
+        context.registerBean(UserDirectory.class, () -> users);
+        apis.forEach(keys -> context.registerBean(keys.format().section() + "Keys", KeyRing.class, () -> keys));
         context.registerBean(KeysFile.class, () -> this);
     }
 
     /** The keys of all APIs. */
-    List<Keys<?>> apis() {
+    List<KeyRing<?>> apis() {
         return apis;
     }
 
@@ -82,7 +82,7 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         Problems problems = new Problems();
         Value content = new YamlFile(file, problems, true).read(text(path, file));
         List<String> sections = Stream.concat(
-                        apis.stream().map(keys -> keys.format().section()), Stream.of(Users.SECTION))
+                        apis.stream().map(keys -> keys.format().section()), Stream.of(UserDirectory.SECTION))
                 .toList();
         Section all = new Section(
                 content != null ? content : new Value.Entries(Location.of(file), List.of()),
@@ -97,20 +97,20 @@ public final class KeysFile implements ApplicationContextInitializer<GenericAppl
         log.info(
                 "Read {}. {}. Users: {}",
                 file,
-                apis.stream().map(Keys::summary).collect(Collectors.joining(", ")),
+                apis.stream().map(KeyRing::summary).collect(Collectors.joining(", ")),
                 users.count());
         logClosedApis(file);
     }
 
     private void logClosedApis(String file) {
         apis.stream()
-                .filter(Keys::admitsNobody)
-                .map(Keys::format)
+                .filter(KeyRing::admitsNobody)
+                .map(KeyRing::format)
                 .forEach(format -> log.info(
                         "Nobody can use {}, because it has no keys. To open it to everyone, write \"{}: {}\" in {}",
                         format.api(),
                         format.section(),
-                        Keys.OPEN,
+                        KeyRing.OPEN,
                         file));
     }
 

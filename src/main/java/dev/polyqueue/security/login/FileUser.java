@@ -1,7 +1,7 @@
 package dev.polyqueue.security.login;
 
+import dev.polyqueue.security.keys.UserDirectory;
 import dev.polyqueue.security.keys.UserEntry;
-import dev.polyqueue.security.keys.Users;
 import java.util.List;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.AuthorityUtils;
@@ -11,7 +11,7 @@ import org.springframework.security.core.userdetails.UserDetails;
 record FileUser(UserEntry entry) implements UserDetails {
 
     /** False if the entry has been removed, or its password or role has changed. */
-    boolean isStillIn(Users users) {
+    boolean isStillIn(UserDirectory users) {
         return users.find(entry.name()).filter(entry::equals).isPresent();
     }
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.security.login;
 
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.security.keys.UserDirectory;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,10 +17,10 @@ import org.springframework.web.bind.annotation.RestController;
 @ConditionalOnConsole
 class LoginOptionsController {
 
-    private final Users users;
+    private final UserDirectory users;
     private final List<Provider> providers = new ArrayList<>();
 
-    LoginOptionsController(Users users, ObjectProvider<OidcProviderRegistry> registry) {
+    LoginOptionsController(UserDirectory users, ObjectProvider<OidcProviderRegistry> registry) {
         this.users = users;
         registry.ifAvailable(all -> all.names().forEach((id, name) -> providers.add(new Provider(id, name))));
         providers.sort(Comparator.comparing(Provider::name));

@@ -2,7 +2,7 @@ package dev.polyqueue.security.login;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.security.keys.UserDirectory;
 import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,7 +28,7 @@ final class PasswordAuthenticationProvider implements AuthenticationProvider {
     /** Higher than the limit per address, so that a single address cannot lock a user out. */
     static final int FAILURES_PER_NAME = 60;
 
-    private final Users users;
+    private final UserDirectory users;
     private final DaoAuthenticationProvider hashes;
     private final Bulkhead hashing;
     private final FailureLimit addresses;
@@ -40,7 +40,7 @@ final class PasswordAuthenticationProvider implements AuthenticationProvider {
             .expireAfterAccess(Duration.ofMinutes(10))
             .build();
 
-    PasswordAuthenticationProvider(Users users, PasswordEncoder encoder, Bulkhead hashing, TimeMeter time) {
+    PasswordAuthenticationProvider(UserDirectory users, PasswordEncoder encoder, Bulkhead hashing, TimeMeter time) {
         this.users = users;
         this.hashes = new DaoAuthenticationProvider(name ->
                 users.find(name).map(FileUser::new).orElseThrow(() -> new UsernameNotFoundException("No such user")));

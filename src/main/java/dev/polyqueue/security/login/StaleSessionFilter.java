@@ -1,6 +1,6 @@
 package dev.polyqueue.security.login;
 
-import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.security.keys.UserDirectory;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -22,10 +22,10 @@ final class StaleSessionFilter extends OncePerRequestFilter {
      */
     static final Duration MAX_AGE = Duration.ofHours(12);
 
-    private final Users users;
+    private final UserDirectory users;
     private final InstantSource wallClock;
 
-    StaleSessionFilter(Users users, InstantSource wallClock) {
+    StaleSessionFilter(UserDirectory users, InstantSource wallClock) {
         this.users = users;
         this.wallClock = wallClock;
     }

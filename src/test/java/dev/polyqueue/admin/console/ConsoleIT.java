@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -359,7 +359,7 @@ class ConsoleIT {
 
     @Test
     void theOldestMessageIsAsOldAsTheClockOfItsAccountSays() {
-        Clocks clocks = TestServer.shared().bean(Clocks.class);
+        ClockRegistry clocks = TestServer.shared().bean(ClockRegistry.class);
         clocks.advance(client.account, Duration.ofDays(2));
         client.send(client.createQueue("aging"), "old");
         clocks.advance(client.account, Duration.ofDays(1));

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.aliyun.mns.model.Message;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestQueue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -97,7 +97,7 @@ class SearchIT {
     @ValueSource(strings = {"newest", "oldest"})
     void messagesAreFoundByTheTimeOfSending(String order) {
         String queue = client.createQueue("timed");
-        Clocks clocks = TestServer.shared().bean(Clocks.class);
+        ClockRegistry clocks = TestServer.shared().bean(ClockRegistry.class);
         clocks.freeze(client.account);
         long start = clocks.now(client.account);
         for (String body : List.of("first", "second", "third")) {

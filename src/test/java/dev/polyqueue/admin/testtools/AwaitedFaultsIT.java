@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
-import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.api.oci.conformance.TestQueue;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Set;
@@ -186,7 +186,7 @@ class AwaitedFaultsIT {
                         .polledQueues(Set.of(account.number))
                         .size()
                 == polls);
-        TestServer.shared().bean(Receivers.class).serve(account.number).join();
+        TestServer.shared().bean(ReceiverRegistry.class).serve(account.number).join();
     }
 
     @Test
@@ -200,7 +200,8 @@ class AwaitedFaultsIT {
 
         account.inject("{'action':'SendMessage','delay':'10m'}");
         Future<?> second = consumers.submit(() -> account.send(orders, "held"));
-        await().until(() -> TestServer.shared().bean(Faults.class).countDelayedRequests(Set.of(account.number)) == 1);
+        await().until(() ->
+                TestServer.shared().bean(FaultRegistry.class).countDelayedRequests(Set.of(account.number)) == 1);
         account.post("reset?wait=60s", "");
         second.get();
 

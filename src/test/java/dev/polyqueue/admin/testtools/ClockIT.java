@@ -9,8 +9,8 @@ import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.api.mns.conformance.TestTopic;
-import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.message.ReceiverRegistry;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +71,7 @@ class ClockIT {
                                 receive.queueUrl(queue).waitTimeSeconds(20).visibilityTimeout(timeout))
                         .messages()))
                 .toList();
-        await().until(() -> SoleAccounts.SERVER.bean(Receivers.class).waiting() == 2);
+        await().until(() -> SoleAccounts.SERVER.bean(ReceiverRegistry.class).waiting() == 2);
 
         alone.post("clock/advance", "{\"by\":\"15m\"}");
 
@@ -85,7 +85,7 @@ class ClockIT {
     @UsesExclusiveServer
     void aDayOfRetriesOfAPushHappensAtItsTimes() {
         SoleAccounts.MNS.createPushKey();
-        Clocks clocks = SoleAccounts.SERVER.bean(Clocks.class);
+        ClockRegistry clocks = SoleAccounts.SERVER.bean(ClockRegistry.class);
         List<Long> times = new CopyOnWriteArrayList<>();
         try (Receiver receiver = new Receiver().answering(post -> {
             times.add(clocks.now(Mns.ACCOUNT));

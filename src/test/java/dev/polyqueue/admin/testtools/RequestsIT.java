@@ -11,10 +11,10 @@ import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.RawTopicMessage;
 import com.oracle.bmc.queue.QueueClient;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.admin.testtools.fault.FaultRequest;
-import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.api.oci.conformance.Oci;
@@ -130,7 +130,8 @@ class RequestsIT {
             MNSClient forging = Mns.client(server.url(), SignVersion.V2, "AKID", "guessed");
             FaultRequest denial = JsonMapper.shared()
                     .convertValue(Map.of("action", "SendMessage", "error", "AccessDenied"), FaultRequest.class);
-            server.bean(Faults.class).add(denial.toFault(Set.of(Mns.ACCOUNT), server.bean(ApiNames.class), 0));
+            server.bean(FaultRegistry.class)
+                    .add(denial.toFault(Set.of(Mns.ACCOUNT), server.bean(ApiRegistry.class), 0));
             known.getQueueRef("mails").create();
             for (MNSClient client : List.of(known, forging)) {
                 assertThatThrownBy(

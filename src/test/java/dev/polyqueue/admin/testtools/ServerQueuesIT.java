@@ -7,7 +7,7 @@ import com.oracle.bmc.queue.model.OperationStatus;
 import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
 import dev.polyqueue.engine.testtools.AccountClockService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -67,7 +67,7 @@ class ServerQueuesIT {
                             .messages())
                     .hasSize(1);
 
-            server.bean(Clocks.class).reset(number); // what a server without the test tools starts with
+            server.bean(ClockRegistry.class).reset(number); // what a server without the test tools starts with
             server.bean(AccountClockService.class).forgetAll();
             assertThat(account.receive(queues + "/orders")).isNotEmpty();
 

@@ -9,7 +9,7 @@ import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.api.oci.conformance.TestQueue;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.message.search.QueueDepths;
 import dev.polyqueue.testing.Slow;
@@ -152,7 +152,7 @@ class SnapshotsIT {
         alone.post("snapshots/base", "");
         alone.delete(queue, alone.receive(queue).get(0));
         CompletableFuture<List<Message>> poll = alone.beginReceive(queue);
-        await().until(() -> SoleAccounts.SERVER.bean(Receivers.class).waiting() == 1);
+        await().until(() -> SoleAccounts.SERVER.bean(ReceiverRegistry.class).waiting() == 1);
 
         alone.post("snapshots/base/restore", "");
 
@@ -226,7 +226,7 @@ class SnapshotsIT {
             String seenThere = there.createQueue("orders");
             there.createQueue("new");
             CompletableFuture<List<Message>> poll = there.beginReceive(seenThere);
-            await().until(() -> second.bean(Receivers.class).waiting() == 1);
+            await().until(() -> second.bean(ReceiverRegistry.class).waiting() == 1);
 
             here.post("snapshots/base/restore", "");
 

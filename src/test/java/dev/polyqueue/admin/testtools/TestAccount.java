@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
@@ -142,8 +142,9 @@ public final class TestAccount {
     public void awaitWaitingReceive(TestServer server) {
         Awaitility.await()
                 .until(() -> server.bean(QueueService.class).ofAccount(number).stream()
-                        .anyMatch(queue ->
-                                !server.bean(Receivers.class).waiting(queue).isEmpty()));
+                        .anyMatch(queue -> !server.bean(ReceiverRegistry.class)
+                                .waiting(queue)
+                                .isEmpty()));
     }
 
     /**

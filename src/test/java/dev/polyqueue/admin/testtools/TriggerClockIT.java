@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.AccountClockService;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.ServerConsumers;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.TestServer;
@@ -73,13 +73,13 @@ class TriggerClockIT extends TriggerFixture {
     private static AccountTime impatientClock() {
         TestServer server = TestServer.shared();
         return new AccountTime(
-                server.bean(Clocks.class),
+                server.bean(ClockRegistry.class),
                 server.bean(AccountService.class),
                 server.bean(AccountClockService.class),
                 server.bean(QueueService.class),
                 server.bean(MessageService.class),
                 server.bean(Dispatcher.class),
-                server.bean(Receivers.class),
+                server.bean(ReceiverRegistry.class),
                 server.bean(ServerConsumers.class),
                 Duration.ofMillis(500),
                 ForkJoinPool.commonPool());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.conformance.Http;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
@@ -108,7 +108,7 @@ class SwaggerUiBrowserIT {
         browser = Browser.start();
         server = TestServer.start(); // not shared: other tests may use the same queue names
         // However slow the browser is, a message must not become visible again before it is deleted.
-        server.bean(Clocks.class).freeze(server.bean(MnsSettings.class).account());
+        server.bean(ClockRegistry.class).freeze(server.bean(MnsSettings.class).account());
         new Http(server.url()).put("/topics/events", "").is(201); // the JSON API cannot create it
     }
 

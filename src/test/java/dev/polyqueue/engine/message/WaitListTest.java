@@ -17,8 +17,8 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.queue.QueueSettings;
-import dev.polyqueue.engine.queue.Wakeups;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.queue.WakeupNotifier;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.InMemoryMessageStore;
 import dev.polyqueue.testing.InMemoryMessageStore.RunningClaim;
 import dev.polyqueue.testing.PlainQueue;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * How the waiting receivers of a consumer group are served, by {@link Receivers} and {@link WaitList}. The test runs
+ * How the waiting receivers of a consumer group are served, by {@link ReceiverRegistry} and {@link WaitList}. The test runs
  * each claim and lets the time pass, so that everything can happen at the worst moment.
  */
 class WaitListTest {
@@ -46,12 +46,12 @@ class WaitListTest {
     private static final long WAIT = 20_000;
 
     private final TestClock clock = new TestClock();
-    private final Clocks clocks = new Clocks(clock);
+    private final ClockRegistry clocks = new ClockRegistry(clock);
     private final InMemoryMessageStore store = new InMemoryMessageStore(clock);
     private final QueueLoader queueStore = mock(QueueLoader.class);
     private final QueueCache queues = new QueueCache(queueStore);
-    private final Receivers receivers = new Receivers(
-            store, store, queues, Wakeups.NONE, clock.alarms(), clocks, new MessageObserver() {});
+    private final ReceiverRegistry receivers = new ReceiverRegistry(
+            store, store, queues, WakeupNotifier.NONE, clock.alarms(), clocks, new MessageObserver() {});
     private final MessageService messages = new MessageService(
             store, store, receivers, List.of(), queues, clocks, new MessageObserver() {}, Runnable::run);
     private final Queue queue = queue(1, PlainQueue.SETTINGS, consumerGroup(GROUP));

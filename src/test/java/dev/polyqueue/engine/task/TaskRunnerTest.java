@@ -5,11 +5,11 @@ import static org.mockito.Mockito.mock;
 
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.QueueChangedException;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueCache;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,14 +105,14 @@ class TaskRunnerTest {
 
     private TaskRunner runner(TaskHandler<?>... handlers) {
         Duration timeout = Duration.ofMinutes(1);
-        Transactions transactions = new Transactions(
+        TransactionRunner transactions = new TransactionRunner(
                 TransactionOperations.withoutTransaction(), new DatabaseTimeouts(timeout, timeout, timeout));
         return new TaskRunner(
                 List.of(handlers),
                 transactions,
                 mock(QueueCache.class),
-                mock(Receivers.class),
-                mock(Clocks.class),
+                mock(ReceiverRegistry.class),
+                mock(ClockRegistry.class),
                 reported::add);
     }
 }

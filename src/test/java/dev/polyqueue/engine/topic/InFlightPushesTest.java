@@ -152,7 +152,7 @@ class InFlightPushesTest {
                 new Publication(5, 0, 1, new Publication.Draft(new byte[0], Attributes.NONE, null, ""));
         return new InFlightPush(
                 new Push(topic, subscription, publication),
-                new Lease(3, 5, 7, until),
+                new PushLease(3, 5, 7, until),
                 inFlight.reserve(subscription.endpoint(), 0).orElseThrow());
     }
 }

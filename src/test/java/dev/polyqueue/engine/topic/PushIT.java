@@ -10,7 +10,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
-import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.topic.Publisher.Entry;
 import dev.polyqueue.engine.topic.Push.Outcome;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
@@ -208,8 +208,8 @@ class PushIT {
         long now = engine.clock.now();
         for (String body : List.of("x".repeat(3 << 19), "small")) {
             Publication publication =
-                    new Publication(server.bean(UniqueIds.class).next(), now, now + 600_000, draft(body));
-            Lease due = new Lease(
+                    new Publication(server.bean(UniqueIdGenerator.class).next(), now, now + 600_000, draft(body));
+            PushLease due = new PushLease(
                     topic.id(), publication.id(), topic.subscriptions().get(0).id(), now);
             TopicFixture.store(server.bean(PushService.class), publication, due);
         }
@@ -231,8 +231,8 @@ class PushIT {
         long until = engine.clock.now() + 600_000;
         Publication publication = new Publication(1, 0, until, draft(""));
         long subscription = topic.subscriptions().get(0).id();
-        Lease lease = new Lease(topic.id(), 1, subscription, until);
-        Lease earlier = new Lease(topic.id(), 1, subscription, until - 1);
+        PushLease lease = new PushLease(topic.id(), 1, subscription, until);
+        PushLease earlier = new PushLease(topic.id(), 1, subscription, until - 1);
         PushService store = server.bean(PushService.class);
         TopicFixture.store(store, publication, lease);
 
@@ -656,11 +656,11 @@ class PushIT {
         Topic topic = engine.createFor(address, RetrySchedule.BACKOFF);
         long now = engine.clock.now();
         Publication publication = new Publication(
-                server.bean(UniqueIds.class).next(),
+                server.bean(UniqueIdGenerator.class).next(),
                 now,
                 now + 1_000,
                 new Publication.Draft(new byte[0], Attributes.NONE, null, ""));
-        Lease due = new Lease(
+        PushLease due = new PushLease(
                 topic.id(), publication.id(), topic.subscriptions().get(0).id(), now);
         TopicFixture.store(server.bean(PushService.class), publication, due);
         server.bean(Dispatcher.class).wake();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
@@ -87,12 +87,12 @@ class PushTwoNodesIT {
         long now = a.clock.now();
         for (int i = 0; i < 100; i++) {
             Publication publication = new Publication(
-                    serverA.bean(UniqueIds.class).next(),
+                    serverA.bean(UniqueIdGenerator.class).next(),
                     now,
                     now + 600_000,
                     new Publication.Draft(new byte[] {1}, Attributes.NONE, null, ""));
-            Lease one = new Lease(topic.id(), publication.id(), first, now + 300_000);
-            Lease other = new Lease(topic.id(), publication.id(), second, now + 300_000);
+            PushLease one = new PushLease(topic.id(), publication.id(), first, now + 300_000);
+            PushLease other = new PushLease(topic.id(), publication.id(), second, now + 300_000);
             TopicFixture.store(ofA, publication, one, other);
             ended.add(ofA.end(one));
             ended.add(ofB.end(other));
@@ -109,12 +109,12 @@ class PushTwoNodesIT {
         Topic topic = a.createFor("dead", RetrySchedule.BACKOFF);
         long now = a.clock.now();
         Publication publication = new Publication(
-                serverA.bean(UniqueIds.class).next(),
+                serverA.bean(UniqueIdGenerator.class).next(),
                 now,
                 now + 600_000,
                 new Publication.Draft("left".getBytes(StandardCharsets.UTF_8), Attributes.NONE, null, ""));
         long subscription = topic.subscriptions().get(0).id();
-        Lease ofTheDead = new Lease(topic.id(), publication.id(), subscription, now + 100_000);
+        PushLease ofTheDead = new PushLease(topic.id(), publication.id(), subscription, now + 100_000);
         TopicFixture.store(serverA.bean(PushService.class), publication, ofTheDead);
         await().during(Duration.ofSeconds(2)) // in which both look more than once
                 .until(() -> OF_A.tries("dead").isEmpty() && OF_B.tries("dead").isEmpty());

@@ -11,7 +11,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.PushChange.Add;
 import dev.polyqueue.engine.topic.PushChange.NewPush;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
@@ -50,7 +50,7 @@ final class TopicFixture {
     TopicFixture(TestServer server) {
         this.server = server;
         this.topics = server.bean(TopicService.class);
-        this.clock = new AccountClock(server.bean(Clocks.class), ACCOUNT);
+        this.clock = new AccountClock(server.bean(ClockRegistry.class), ACCOUNT);
     }
 
     static TopicKey newKey() {
@@ -98,7 +98,7 @@ final class TopicFixture {
     }
 
     /** Stores pushes as a publish would, but does not start them. */
-    static void store(PushService store, Publication publication, Lease... leases) {
+    static void store(PushService store, Publication publication, PushLease... leases) {
         List<NewPush> pushes =
                 Stream.of(leases).map(lease -> new NewPush(lease, 0)).toList();
         get(store.add(new Add(leases[0].topicId(), List.of(publication), pushes), List.of(), () -> {}));

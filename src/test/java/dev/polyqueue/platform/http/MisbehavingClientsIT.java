@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.MemoryBudget;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestServer;
@@ -312,12 +312,12 @@ class MisbehavingClientsIT {
     }
 
     private static void awaitWaiting(TestServer on, int receivers) {
-        await().until(() -> on.bean(Receivers.class).waiting() == receivers);
+        await().until(() -> on.bean(ReceiverRegistry.class).waiting() == receivers);
     }
 
     /** @param time less than the wait of the polls, which must not be what ends them */
     private static void awaitWaiting(TestServer on, int receivers, Duration time) {
-        await().atMost(time).until(() -> on.bean(Receivers.class).waiting() == receivers);
+        await().atMost(time).until(() -> on.bean(ReceiverRegistry.class).waiting() == receivers);
     }
 
     private static HttpRequest request(String url) {

@@ -39,7 +39,7 @@ class BoundedIT {
     @Test
     void tagValuesBeyondTheLimitShareOneSeries() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        registry.config().meterFilter(new BoundedTags("oci_queue.", 1, "resourceId"));
+        registry.config().meterFilter(new TagCardinalityFilter("oci_queue.", 1, "resourceId"));
 
         for (String queue : new String[] {"a", "b", "c", "a"}) {
             registry.counter("oci_queue.messages_count", "resourceId", queue).increment();

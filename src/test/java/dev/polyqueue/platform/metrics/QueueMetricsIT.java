@@ -3,7 +3,7 @@ package dev.polyqueue.platform.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
@@ -128,7 +128,7 @@ class QueueMetricsIT {
                         + "'MessageRetentionPeriod':'60','ContentBasedDeduplication':'true'}}");
         requests.sqs("SendMessage", "{'QueueUrl':'short.fifo','MessageBody':'x','MessageGroupId':'g'}");
 
-        server.bean(Clocks.class).advance("000000000000", Duration.ofSeconds(61));
+        server.bean(ClockRegistry.class).advance("000000000000", Duration.ofSeconds(61));
 
         eventually(1, "polyqueue_expired_messages_total", "queue=\"short\"");
         eventually(1, "polyqueue_expired_messages_total", "queue=\"short.fifo\"");

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReportedQueuesTest {
 
-    private final MessageEventCounts eventCounts = new MessageEventCounts();
-    private final ReportedQueues reported = new ReportedQueues(eventCounts, 2);
+    private final MessageEventCounter eventCounter = new MessageEventCounter();
+    private final ReportedQueues reported = new ReportedQueues(eventCounter, 2);
 
     @Test
     void theLargestQueuesGetTheirOwnMetrics() {
@@ -33,7 +33,7 @@ class ReportedQueuesTest {
 
     @Test
     void countsIncludeMessagesSentBeforeTheFirstUpdate() {
-        eventCounts.add(Event.SENT, 1, 5);
+        eventCounter.add(Event.SENT, 1, 5);
         reported.update(List.of(queue(1, "a", 5)));
 
         assertThat(sent(reported.counts(1))).isEqualTo(5);
@@ -43,7 +43,7 @@ class ReportedQueuesTest {
     @Test
     void countsIncludeMessagesSentBetweenUpdates() {
         reported.update(List.of());
-        eventCounts.add(Event.SENT, 1, 5);
+        eventCounter.add(Event.SENT, 1, 5);
         assertThat(sent(reported.others())).isZero();
 
         reported.update(List.of(queue(1, "a", 5)));
@@ -54,30 +54,30 @@ class ReportedQueuesTest {
     void theSumOfOtherQueuesNeverDecreases() {
         List<Depth> full = List.of(queue(1, "a", 9), queue(2, "b", 9), queue(3, "c", 1));
         reported.update(full);
-        eventCounts.add(Event.SENT, 1, 10);
-        eventCounts.add(Event.SENT, 3, 5);
+        eventCounter.add(Event.SENT, 1, 10);
+        eventCounter.add(Event.SENT, 3, 5);
         assertThat(sent(reported.others())).isEqualTo(5);
         assertThat(sent(reported.others())).isEqualTo(5);
 
         List<Depth> withoutFirst = List.of(queue(2, "b", 9), queue(3, "c", 1));
         reported.update(withoutFirst);
-        eventCounts.add(Event.SENT, 3, 2);
+        eventCounter.add(Event.SENT, 3, 2);
         assertThat(sent(reported.counts(3))).isEqualTo(2);
         assertThat(sent(reported.others())).isEqualTo(5);
 
         reported.update(withoutFirst);
-        assertThat(eventCounts.queues()).containsExactly(3L);
+        assertThat(eventCounter.queues()).containsExactly(3L);
         assertThat(sent(reported.others())).isEqualTo(5);
     }
 
     @Test
     void trafficOfQueuesCreatedAfterTheCountIsKept() {
-        eventCounts.add(Event.SENT, 7, 1);
+        eventCounter.add(Event.SENT, 7, 1);
         reported.update(List.of());
-        assertThat(eventCounts.queues()).containsExactly(7L);
+        assertThat(eventCounter.queues()).containsExactly(7L);
 
         reported.update(List.of());
-        assertThat(eventCounts.queues()).isEmpty();
+        assertThat(eventCounter.queues()).isEmpty();
         assertThat(sent(reported.others())).isEqualTo(1);
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.mns.conformance.Receiver;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -79,7 +79,7 @@ class PushClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"http", "https"})
     void aHostCannotChangeItsAddressBetweenTheCheckAndTheConnection(String scheme) {
-        PushClient client = client(Destinations.of(List.of("192.0.2.1"), false), LONG);
+        PushClient client = client(HostAllowList.of(List.of("192.0.2.1"), false), LONG);
 
         assertThat(post(client, scheme + "://rebinding:" + receiver.port() + "/x")
                         .failure())
@@ -90,7 +90,7 @@ class PushClientTest {
 
     @Test
     void aHostThatNoAddressCouldAllowIsNotEvenResolved() {
-        PushClient client = client(Destinations.of(List.of("hooks.example"), false), LONG);
+        PushClient client = client(HostAllowList.of(List.of("hooks.example"), false), LONG);
 
         assertThat(post(client, "http://my_service:" + receiver.port() + "/x").failure())
                 .contains("is not allowed");
@@ -99,7 +99,7 @@ class PushClientTest {
 
     @Test
     void anEndlessResponseIsCutAtTheTimeout() throws Exception {
-        PushClient client = client(Destinations.of(List.of(), true), Duration.ofSeconds(3));
+        PushClient client = client(HostAllowList.of(List.of(), true), Duration.ofSeconds(3));
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout((int) LONG.toMillis());
             CompletableFuture<PushResult> push = start(client, "http://my_service:" + server.getLocalPort() + "/x");
@@ -117,7 +117,7 @@ class PushClientTest {
     void aHostWhoseLookupHangsDelaysNoOther() {
         ExecutorService threads = Executors.newFixedThreadPool(2);
         try {
-            PushClient client = client(Destinations.of(List.of(), true), LONG, threads);
+            PushClient client = client(HostAllowList.of(List.of(), true), LONG, threads);
             List<CompletableFuture<PushResult>> waiting = Stream.generate(() -> start(client, "http://hanging/x"))
                     .limit(20)
                     .toList();
@@ -135,14 +135,14 @@ class PushClientTest {
     }
 
     private PushClient open() {
-        return client(Destinations.of(List.of(), true), LONG);
+        return client(HostAllowList.of(List.of(), true), LONG);
     }
 
-    private PushClient client(Destinations destinations, Duration timeout) {
-        return client(destinations, timeout, Runnable::run);
+    private PushClient client(HostAllowList allowList, Duration timeout) {
+        return client(allowList, timeout, Runnable::run);
     }
 
-    private PushClient client(Destinations destinations, Duration timeout, Executor executor) {
+    private PushClient client(HostAllowList allowList, Duration timeout, Executor executor) {
         DnsResolver dns = new SystemDefaultDnsResolver() {
             @Override
             public InetAddress[] resolve(String host) throws UnknownHostException {
@@ -160,7 +160,7 @@ class PushClientTest {
             }
         };
         PushClient client = new PushClient(
-                new PushPolicy(destinations, dns, executor, timeout, new AccountWarnings()),
+                new PushPolicy(allowList, dns, executor, timeout, new AccountWarningLog()),
                 new PushSettings(List.of(), timeout, 4, 4),
                 executor);
         clients.add(client);

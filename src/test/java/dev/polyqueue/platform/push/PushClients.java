@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.push;
 
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,11 +16,11 @@ public final class PushClients {
     /** The client of a server without keys. */
     public static PushClient open() {
         PushPolicy policy = new PushPolicy(
-                Destinations.of(List.of(), true),
+                HostAllowList.of(List.of(), true),
                 SystemDefaultDnsResolver.INSTANCE,
                 Runnable::run,
                 Duration.ofSeconds(5),
-                new AccountWarnings());
+                new AccountWarningLog());
         PushSettings defaults = new Binder(new MapConfigurationPropertySource(Map.of()))
                 .bindOrCreate("polyqueue.push", PushSettings.class);
         return new PushClient(policy, defaults, Runnable::run);

@@ -12,7 +12,7 @@ import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.testing.LogCapture;
 import java.net.ConnectException;
 import java.net.ProtocolException;
@@ -37,7 +37,7 @@ class PushLogTest {
 
     private final Deque<Runnable> later = new ArrayDeque<>();
     private long now = TimeUnit.HOURS.toNanos(1);
-    private final AccountWarnings warnings = new AccountWarnings();
+    private final AccountWarningLog warnings = new AccountWarningLog();
     private final PushLog pushLog = new PushLog(() -> now, later::add, warnings);
 
     @Test

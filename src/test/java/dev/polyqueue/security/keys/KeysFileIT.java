@@ -64,8 +64,8 @@ class KeysFileIT {
         context.refresh();
     }
 
-    private Keys<?> keys(String api) {
-        return context.getBean(api + "Keys", Keys.class);
+    private KeyRing<?> keys(String api) {
+        return context.getBean(api + "Keys", KeyRing.class);
     }
 
     /** The first call notices a change, and the second one that the file is complete. */
@@ -158,7 +158,7 @@ class KeysFileIT {
     @ValueSource(strings = {"", "# nothing", "{}", "sqs:", "sqs: []", "mns: open"})
     void removingKeysAndUsersOpensNothing(String remainder) throws IOException {
         start("sqs: [{id: A, secret: one}]\n" + TestUsers.YAML);
-        assertThat(context.getBean(Users.class).find(TestUsers.VIEWER))
+        assertThat(context.getBean(UserDirectory.class).find(TestUsers.VIEWER))
                 .map(UserEntry::role)
                 .contains(Role.VIEWER);
 
@@ -167,14 +167,14 @@ class KeysFileIT {
 
         assertThat(keys("sqs").find("A")).isNull();
         assertThat(keys("sqs").areRequired()).isTrue();
-        assertThat(context.getBean(Users.class).count()).isZero();
+        assertThat(context.getBean(UserDirectory.class).count()).isZero();
     }
 
     @Test
     void anEmptyFileClosesEveryApi() throws IOException {
         start("");
 
-        assertThat(keysFile.apis()).hasSize(3).allMatch(Keys::areRequired);
+        assertThat(keysFile.apis()).hasSize(3).allMatch(KeyRing::areRequired);
     }
 
     @Test

@@ -21,7 +21,7 @@ import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.aws.sqs.conformance.Http;
 import dev.polyqueue.api.mns.conformance.Mns;
@@ -444,7 +444,7 @@ class RightsIT {
 
         assertThat(server.bean(QueueService.class).all())
                 .filteredOn(
-                        queue -> server.bean(ApiNames.class).queueName(queue).equals(name))
+                        queue -> server.bean(ApiRegistry.class).queueName(queue).equals(name))
                 .map(queue -> queue.key().provider().queueApi() + " " + queue.account())
                 .containsExactly("MNS " + Mns.ACCOUNT, "MNS 43", "OCI oc1");
     }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.security.keys.KeysFile;
-import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.security.keys.UserDirectory;
 import dev.polyqueue.testing.ManualTimeMeter;
 import dev.polyqueue.testing.TestUsers;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class PasswordAuthenticationProviderTest {
     private final ManualTimeMeter time = new ManualTimeMeter();
     private final Bulkhead hashing = new Bulkhead(1, 1);
     private final AtomicInteger hashes = new AtomicInteger();
-    private final Users users = users();
+    private final UserDirectory users = users();
 
     private final PasswordAuthenticationProvider provider = new PasswordAuthenticationProvider(
             users,
@@ -46,12 +46,12 @@ class PasswordAuthenticationProviderTest {
             hashing,
             time);
 
-    private static Users users() {
+    private static UserDirectory users() {
         GenericApplicationContext context = new GenericApplicationContext();
         TestPropertyValues.of(TestUsers.keysFile("")).applyTo(context);
         new KeysFile(List.of()).initialize(context);
         context.refresh();
-        return context.getBean(Users.class);
+        return context.getBean(UserDirectory.class);
     }
 
     private Authentication logIn(String address, String name, String password) {

@@ -2,7 +2,7 @@ package dev.polyqueue.security.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.security.keys.Users;
+import dev.polyqueue.security.keys.UserDirectory;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class StaleSessionFilterTest {
         request.setSession(session);
         Instant now = Instant.ofEpochMilli(session.getCreationTime()).plus(age);
 
-        new StaleSessionFilter(new Users(), () -> now)
+        new StaleSessionFilter(new UserDirectory(), () -> now)
                 .doFilter(request, new MockHttpServletResponse(), new MockFilterChain());
 
         assertThat(session.isInvalid()).isEqualTo(ended);

@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console.activity;
 
 import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
-import dev.polyqueue.platform.metrics.MessageEventCounts;
+import dev.polyqueue.platform.metrics.MessageEventCounter;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
@@ -14,13 +14,13 @@ import org.springframework.context.annotation.Configuration;
 class ActivityConfiguration {
 
     @Bean
-    LastHour lastHour(DepthCache depths, MessageEventCounts events) {
+    LastHour lastHour(DepthCache depths, MessageEventCounter events) {
         return new LastHour(
                 () -> depths.snapshot(Duration.ofSeconds(10)).map(Snapshot::depths), events::count, System::nanoTime);
     }
 
     @Bean
-    LatestActivity latestActivity(DepthCache depths, MessageEventCounts events) {
+    LatestActivity latestActivity(DepthCache depths, MessageEventCounter events) {
         return new LatestActivity(
                 () -> depths.snapshot(Duration.ofMillis(500)).map(Snapshot::depths),
                 events::queues,

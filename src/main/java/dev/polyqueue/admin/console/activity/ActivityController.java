@@ -7,7 +7,7 @@ import dev.polyqueue.admin.console.activity.LatestActivity.Seconds;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -27,9 +27,9 @@ class ActivityController {
     private final QueueCatalog catalog;
     private final LastHour lastHour;
     private final LatestActivity latest;
-    private final Receivers receivers;
+    private final ReceiverRegistry receivers;
 
-    ActivityController(QueueCatalog catalog, LastHour lastHour, LatestActivity latest, Receivers receivers) {
+    ActivityController(QueueCatalog catalog, LastHour lastHour, LatestActivity latest, ReceiverRegistry receivers) {
         this.catalog = catalog;
         this.lastHour = lastHour;
         this.latest = latest;

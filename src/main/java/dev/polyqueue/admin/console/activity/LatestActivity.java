@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console.activity;
 
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
-import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console.catalog;
 
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record AccountFilter(@Nullable Set<String> names) {
 
     /** @param account an account, {@code default} for the default accounts of all APIs, or null for all accounts */
-    public static AccountFilter of(@Nullable String account, ApiNames apis) {
+    public static AccountFilter of(@Nullable String account, ApiRegistry apis) {
         if (account == null || account.isEmpty()) {
             return new AccountFilter(null);
         }

@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console.catalog;
 
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -46,13 +46,13 @@ public final class QueueCatalog {
     }
 
     private final QueueService queues;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
     private List<Entry> entries = List.of();
     private volatile Map<QueueKey, List<String>> sources = Map.of();
     private long changeNumber = Long.MIN_VALUE;
     private long readAgainAt = System.nanoTime();
 
-    QueueCatalog(QueueService queues, ApiNames apis) {
+    QueueCatalog(QueueService queues, ApiRegistry apis) {
         this.queues = queues;
         this.apis = apis;
     }

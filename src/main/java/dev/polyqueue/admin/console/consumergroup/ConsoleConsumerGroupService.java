@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console.consumergroup;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.message.MessageView;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.ConsumerGroupEditor;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.message.AttributeFilter;
@@ -45,11 +45,11 @@ class ConsoleConsumerGroupService {
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
     private final ConsumerGroupEditor editor;
 
     ConsoleConsumerGroupService(
-            QueueCatalog catalog, MessageSearchService search, ApiNames apis, ConsumerGroupEditor editor) {
+            QueueCatalog catalog, MessageSearchService search, ApiRegistry apis, ConsumerGroupEditor editor) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;

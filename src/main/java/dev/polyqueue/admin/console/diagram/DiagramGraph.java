@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console.diagram;
 
-import dev.polyqueue.admin.console.queue.QueueCounts.Group;
+import dev.polyqueue.admin.console.queue.QueueCountCache.Group;
 import dev.polyqueue.engine.message.MessageCounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,11 +5,11 @@ import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.function.FunctionCatalog;
 import dev.polyqueue.admin.console.function.MappingView;
-import dev.polyqueue.admin.console.queue.QueueCounts;
+import dev.polyqueue.admin.console.queue.QueueCountCache;
 import dev.polyqueue.admin.console.queue.QueueOrder;
 import dev.polyqueue.admin.console.queue.QueueView;
-import dev.polyqueue.admin.console.topic.TopicApis;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.admin.console.topic.TopicApiRegistry;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.SubscriptionDescription;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
@@ -41,19 +41,19 @@ class DiagramService {
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(1);
 
     private final QueueCatalog catalog;
-    private final QueueCounts counts;
+    private final QueueCountCache counts;
     private final TopicService topics;
-    private final TopicApis topicApis;
+    private final TopicApiRegistry topicApis;
     private final FunctionCatalog functions;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
 
     DiagramService(
             QueueCatalog catalog,
-            QueueCounts counts,
+            QueueCountCache counts,
             TopicService topics,
-            TopicApis topicApis,
+            TopicApiRegistry topicApis,
             FunctionCatalog functions,
-            ApiNames apis) {
+            ApiRegistry apis) {
         this.catalog = catalog;
         this.counts = counts;
         this.topics = topics;
@@ -125,7 +125,7 @@ class DiagramService {
     /** Returns the ID of the node. */
     private String addGroupNode(DiagramGraph graph, Queue queue, ConsumerGroup group, String name) {
         String id = id(queue.key()) + "/" + group.name();
-        graph.addGroupNode(id, name, new QueueCounts.Group(queue, group));
+        graph.addGroupNode(id, name, new QueueCountCache.Group(queue, group));
         return id;
     }
 

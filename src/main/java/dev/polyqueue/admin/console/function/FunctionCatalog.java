@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.console.function;
 
 import dev.polyqueue.api.aws.lambda.Endpoint;
-import dev.polyqueue.api.aws.lambda.Endpoints;
-import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
+import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
@@ -25,10 +25,10 @@ public class FunctionCatalog {
             "The function has no endpoint. Set POLYQUEUE_LAMBDA_ENDPOINT, or declare one in a queue file.";
 
     private final FunctionRegistry registry;
-    private final Endpoints endpoints;
-    private final Pollers pollers;
+    private final EndpointResolver endpoints;
+    private final PollerSupervisor pollers;
 
-    FunctionCatalog(FunctionRegistry registry, Endpoints endpoints, Pollers pollers) {
+    FunctionCatalog(FunctionRegistry registry, EndpointResolver endpoints, PollerSupervisor pollers) {
         this.registry = registry;
         this.endpoints = endpoints;
         this.pollers = pollers;

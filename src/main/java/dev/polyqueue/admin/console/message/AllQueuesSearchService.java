@@ -3,7 +3,7 @@ package dev.polyqueue.admin.console.message;
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.engine.concurrent.Deadline;
@@ -43,9 +43,9 @@ class AllQueuesSearchService {
 
     private final QueueCatalog catalog;
     private final MessageBrowseService search;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
 
-    AllQueuesSearchService(QueueCatalog catalog, MessageBrowseService search, ApiNames apis) {
+    AllQueuesSearchService(QueueCatalog catalog, MessageBrowseService search, ApiRegistry apis) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
@@ -62,8 +62,9 @@ class AllQueuesSearchService {
         }
         int firstId = Integer.parseInt(cursor.group(1));
         MessagePosition position = MessageKeys.parseCursor(cursor.group(2));
-        Map<Provider, MessageFilter> filters = apis.all().stream()
-                .collect(Collectors.toMap(QueueAdminAdapter::provider, api -> MessageFilter.of(parameters, api)));
+        Map<Provider, ConsoleMessageFilter> filters = apis.all().stream()
+                .collect(
+                        Collectors.toMap(QueueAdminAdapter::provider, api -> ConsoleMessageFilter.of(parameters, api)));
         AccountFilter accounts = AccountFilter.of(account, apis);
         List<Entry> queues = catalog.all().stream()
                 .filter(entry -> accounts.includes(entry.queue().account()))
@@ -99,7 +100,7 @@ class AllQueuesSearchService {
      */
     private @Nullable String searchInTurn(
             Deque<Target> targets,
-            Map<Provider, MessageFilter> filters,
+            Map<Provider, ConsoleMessageFilter> filters,
             @Nullable MessagePosition position,
             int limit,
             List<SearchResult> results) {
@@ -107,7 +108,7 @@ class AllQueuesSearchService {
         while (!targets.isEmpty()) {
             Target target = targets.element();
             Queue queue = target.entry.queue();
-            MessageFilter filter =
+            ConsoleMessageFilter filter =
                     Objects.requireNonNull(filters.get(queue.key().provider()));
             MessagePage found = search.page(queue, target.consumerGroup, filter, position, limit - results.size());
             found.messages().forEach(message -> results.add(result(target, found.now(), message)));

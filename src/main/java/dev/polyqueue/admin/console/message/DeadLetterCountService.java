@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
@@ -39,9 +39,9 @@ class DeadLetterCountService {
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
 
-    DeadLetterCountService(QueueCatalog catalog, MessageSearchService search, ApiNames apis) {
+    DeadLetterCountService(QueueCatalog catalog, MessageSearchService search, ApiRegistry apis) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
@@ -51,7 +51,7 @@ class DeadLetterCountService {
             QueueReference reference, @Nullable String group, @Nullable String by, @Nullable String after) {
         MessagePosition start = MessageKeys.parseCursor(after);
         Queue queue = catalog.find(reference);
-        SearchCriteria all = MessageFilter.of(Map.of(), apis.of(queue))
+        SearchCriteria all = ConsoleMessageFilter.of(Map.of(), apis.of(queue))
                 .withOrder(SearchOrder.NEWEST_FIRST, false)
                 .criteria();
         return new Count(queue, QueueCatalog.consumerGroup(queue, group), all, by).continueAfter(start);
@@ -93,7 +93,7 @@ class DeadLetterCountService {
 
         private void add(Message message) {
             String source = message.deadLetterSource();
-            String value = attribute == null ? null : MessageFilter.attribute(message, attribute);
+            String value = attribute == null ? null : ConsoleMessageFilter.attribute(message, attribute);
             Instant sent = Instant.ofEpochMilli(message.sentAt());
             kinds.merge(
                     new Cause(source, value), new DeadLetterKind(source, value, 1, sent, sent), DeadLetterKind::plus);

@@ -4,7 +4,7 @@ import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
@@ -12,7 +12,7 @@ import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
@@ -36,16 +36,16 @@ class MessageBrowseService {
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
-    private final Clocks clocks;
-    private final ApiNames apis;
+    private final ClockRegistry clocks;
+    private final ApiRegistry apis;
     private final @Nullable MessageHistory history;
 
     /** @param history null if the test tools are off */
     MessageBrowseService(
             QueueCatalog catalog,
             MessageSearchService search,
-            Clocks clocks,
-            ApiNames apis,
+            ClockRegistry clocks,
+            ApiRegistry apis,
             @Nullable MessageHistory history) {
         this.catalog = catalog;
         this.search = search;
@@ -62,7 +62,7 @@ class MessageBrowseService {
             int limit) {
         MessagePosition start = MessageKeys.parseCursor(after);
         Queue queue = catalog.find(reference);
-        MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
+        ConsoleMessageFilter filter = ConsoleMessageFilter.of(parameters, apis.of(queue));
         return page(queue, QueueCatalog.consumerGroup(queue, group), filter, start, limit);
     }
 
@@ -90,7 +90,7 @@ class MessageBrowseService {
     MessagePage page(
             Queue queue,
             ConsumerGroup consumerGroup,
-            MessageFilter filter,
+            ConsoleMessageFilter filter,
             @Nullable MessagePosition after,
             int limit) {
         Deadline deadline = Deadline.after(MAX_TIME);

@@ -4,14 +4,14 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageGroup;
 import dev.polyqueue.engine.message.search.MessageGroups;
 import dev.polyqueue.engine.message.search.MessageSearchService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Instant;
@@ -31,8 +31,8 @@ class MessageGroupService {
 
     private final QueueCatalog catalog;
     private final MessageSearchService search;
-    private final Clocks clocks;
-    private final ApiNames apis;
+    private final ClockRegistry clocks;
+    private final ApiRegistry apis;
     private final @Nullable MessageHistory history;
     private final Map<Receive, String> holders = Caffeine.newBuilder()
             .maximumSize(MAX_HOLDERS)
@@ -47,8 +47,8 @@ class MessageGroupService {
     MessageGroupService(
             QueueCatalog catalog,
             MessageSearchService search,
-            Clocks clocks,
-            ApiNames apis,
+            ClockRegistry clocks,
+            ApiRegistry apis,
             @Nullable MessageHistory history) {
         this.catalog = catalog;
         this.search = search;

@@ -107,7 +107,7 @@ public record MessageView(
     }
 
     /** Includes the excerpt and the JSON fields that the filter asks for. */
-    static MessageView inList(String id, FoundMessage found, long now, MessageFilter filter) {
+    static MessageView inList(String id, FoundMessage found, long now, ConsoleMessageFilter filter) {
         byte[] body = found.message().body();
         Map<String, String> fields = fields(body, filter.fields());
         TextSearch searched = filter.searched();

@@ -10,7 +10,7 @@ import dev.polyqueue.admin.console.function.FunctionCatalog;
 import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.admin.console.queue.QueueOrder.Position;
 import dev.polyqueue.admin.console.task.TaskView;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.QueueEditor;
 import dev.polyqueue.engine.bulk.BulkTaskService;
@@ -24,9 +24,9 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTaskService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
-import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.time.Duration;
 import java.util.List;
@@ -46,28 +46,28 @@ class ConsoleQueueService {
     private static final int MAX_TASKS = 5;
 
     private final QueueCatalog catalog;
-    private final QueueCounts counts;
+    private final QueueCountCache counts;
     private final DeliveryCounter deliveries;
     private final QueueService queues;
     private final MessageService messages;
     private final MoveTaskService redrives;
     private final BulkTaskService tasks;
     private final FunctionCatalog functions;
-    private final Clocks clocks;
-    private final ApiNames apis;
+    private final ClockRegistry clocks;
+    private final ApiRegistry apis;
     private final Map<Provider, QueueEditor> editors;
 
     ConsoleQueueService(
             QueueCatalog catalog,
-            QueueCounts counts,
+            QueueCountCache counts,
             DeliveryCounter deliveries,
             QueueService queues,
             MessageService messages,
             MoveTaskService redrives,
             BulkTaskService tasks,
             FunctionCatalog functions,
-            Clocks clocks,
-            ApiNames apis,
+            ClockRegistry clocks,
+            ApiRegistry apis,
             List<QueueEditor> editors) {
         this.catalog = catalog;
         this.counts = counts;
@@ -152,7 +152,7 @@ class ConsoleQueueService {
                 .toList();
         Map<Integer, MessageCounts> counted = counts.ofGroups(
                 groups.stream()
-                        .map(group -> new QueueCounts.Group(queue, group))
+                        .map(group -> new QueueCountCache.Group(queue, group))
                         .toList(),
                 COUNT_TIMEOUT);
         return groups.stream()

@@ -6,7 +6,7 @@ import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
-import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public record QueueView(
         int consumerGroupCount,
         LastHour.@Nullable Minutes lastHour) {
 
-    public static QueueView of(Entry entry, @Nullable Depth depth, QueueCounts counts) {
+    public static QueueView of(Entry entry, @Nullable Depth depth, QueueCountCache counts) {
         Queue queue = entry.queue();
         Redrive redrive = queue.settings().redrive();
         return new QueueView(

@@ -1,10 +1,10 @@
 package dev.polyqueue.admin.console.send;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
-import dev.polyqueue.admin.console.message.MessageFilter;
+import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.MessageKeys;
 import dev.polyqueue.admin.console.message.MessageView;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -12,7 +12,7 @@ import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.HashMap;
 import java.util.List;
@@ -30,10 +30,10 @@ class MessageExportService {
     private static final int MAX_PER_STEP = 500;
 
     private final MessageSearchService search;
-    private final Clocks clocks;
-    private final ApiNames apis;
+    private final ClockRegistry clocks;
+    private final ApiRegistry apis;
 
-    MessageExportService(MessageSearchService search, Clocks clocks, ApiNames apis) {
+    MessageExportService(MessageSearchService search, ClockRegistry clocks, ApiRegistry apis) {
         this.search = search;
         this.clocks = clocks;
         this.apis = apis;
@@ -42,14 +42,15 @@ class MessageExportService {
     /**
      * Checks the parameters. No message is read until the export is asked for its first chunk.
      *
-     * @param parameters the parameters of the request, see {@link MessageFilter}
+     * @param parameters the parameters of the request, see {@link ConsoleMessageFilter}
      * @param keys the comma-separated keys of the messages to export; null for all that match
      */
     MessageExport export(Queue queue, @Nullable String group, Map<String, String> parameters, @Nullable String keys) {
         ConsumerGroup consumerGroup = QueueCatalog.consumerGroup(queue, group);
         Map<String, String> criteria = new HashMap<>(parameters);
         criteria.remove("messages");
-        MessageFilter filter = MessageFilter.of(criteria, apis.of(queue)).withOrder(SearchOrder.AT_LEAST_ONCE, true);
+        ConsoleMessageFilter filter =
+                ConsoleMessageFilter.of(criteria, apis.of(queue)).withOrder(SearchOrder.AT_LEAST_ONCE, true);
         MessageExport.Source source = keys == null
                 ? after -> search.next(queue, consumerGroup, filter.criteria(), after, MAX_PER_STEP)
                 : selected(queue, consumerGroup, keys);
@@ -70,7 +71,7 @@ class MessageExportService {
         };
     }
 
-    private Optional<MessageView> view(Queue queue, MessageFilter filter, FoundMessage found) {
+    private Optional<MessageView> view(Queue queue, ConsoleMessageFilter filter, FoundMessage found) {
         return filter.exact().test(found.message())
                 ? Optional.of(MessageView.exported(
                         apis.messageId(queue, found.message().id()), found, clocks.now(queue.account())))

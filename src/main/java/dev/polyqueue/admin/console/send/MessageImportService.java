@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console.send;
 
 import dev.polyqueue.admin.InputErrors;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.engine.EngineException;
@@ -35,10 +35,10 @@ class MessageImportService {
     private record Line(int number, OutgoingMessage message) {}
 
     private final MessageSender sender;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
     private final JsonMapper json;
 
-    MessageImportService(MessageSender sender, ApiNames apis, JsonMapper json) {
+    MessageImportService(MessageSender sender, ApiRegistry apis, JsonMapper json) {
         this.sender = sender;
         this.apis = apis;
         this.json = json;

@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console.send;
 
 import dev.polyqueue.admin.console.message.MessageKeys;
 import dev.polyqueue.admin.console.send.SendResult.GroupOutcome;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.OutgoingMessage;
 import dev.polyqueue.api.OutgoingMessage.Attribute;
 import dev.polyqueue.api.OutgoingMessage.Field;
@@ -35,9 +35,9 @@ class MessageSender {
 
     private final QueueService queues;
     private final MessageService messages;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
 
-    MessageSender(QueueService queues, MessageService messages, ApiNames apis) {
+    MessageSender(QueueService queues, MessageService messages, ApiRegistry apis) {
         this.queues = queues;
         this.messages = messages;
         this.apis = apis;

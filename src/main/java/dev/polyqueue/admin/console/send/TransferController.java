@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console.send;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -44,7 +44,7 @@ class TransferController {
     private final QueueCatalog catalog;
     private final MessageExportService exports;
     private final MessageImportService imports;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
     private final MemoryBudget budget;
     private final WorkerPool readPool;
 
@@ -52,7 +52,7 @@ class TransferController {
             QueueCatalog catalog,
             MessageExportService exports,
             MessageImportService imports,
-            ApiNames apis,
+            ApiRegistry apis,
             MemoryBudget budget,
             WorkerPool readPool) {
         this.catalog = catalog;

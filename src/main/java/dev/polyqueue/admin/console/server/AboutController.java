@@ -2,7 +2,7 @@ package dev.polyqueue.admin.console.server;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.platform.settings.ConsoleSettings;
@@ -33,10 +33,10 @@ class AboutController {
 
     private final ConsoleSettings console;
     private final PolyqueueSettings settings;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
     private final QueueCatalog catalog;
 
-    AboutController(ConsoleSettings console, PolyqueueSettings settings, ApiNames apis, QueueCatalog catalog) {
+    AboutController(ConsoleSettings console, PolyqueueSettings settings, ApiRegistry apis, QueueCatalog catalog) {
         this.console = console;
         this.settings = settings;
         this.apis = apis;

@@ -1,9 +1,9 @@
 package dev.polyqueue.admin.console.server;
 
 import dev.polyqueue.admin.console.catalog.AccountFilter;
-import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
@@ -20,10 +20,10 @@ class ClocksController {
 
     private static final int MAX_LISTED = 100;
 
-    private final Clocks clocks;
-    private final ApiNames apis;
+    private final ClockRegistry clocks;
+    private final ApiRegistry apis;
 
-    ClocksController(Clocks clocks, ApiNames apis) {
+    ClocksController(ClockRegistry clocks, ApiRegistry apis) {
         this.clocks = clocks;
         this.apis = apis;
     }

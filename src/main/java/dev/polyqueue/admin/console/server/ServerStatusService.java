@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console.server;
 
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.database.DatabaseStatistics.Table;
@@ -27,7 +27,7 @@ class ServerStatusService {
 
     private final String version;
     private final long startedAt;
-    private final Receivers receivers;
+    private final ReceiverRegistry receivers;
     private final MeterRegistry meters;
     private final DatabaseStatistics database;
     private final DatabaseStatus status;
@@ -36,7 +36,7 @@ class ServerStatusService {
     ServerStatusService(
             @Value("${spring.application.version}") String version,
             ApplicationContext context,
-            Receivers receivers,
+            ReceiverRegistry receivers,
             MeterRegistry meters,
             DatabaseStatistics database,
             DatabaseStatus status,

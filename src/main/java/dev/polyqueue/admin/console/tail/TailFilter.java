@@ -1,7 +1,7 @@
 package dev.polyqueue.admin.console.tail;
 
 import dev.polyqueue.admin.MessageBodies;
-import dev.polyqueue.admin.console.message.MessageFilter;
+import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.TextSearch;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.journal.RequestView;
@@ -45,7 +45,10 @@ record TailFilter(
     /** @throws InvalidRequestException if a parameter is unknown */
     static TailFilter of(Map<String, String> parameters) {
         TailFilter filter = new TailFilter(
-                event -> true, request -> true, null, MessageFilter.fields(parameters.getOrDefault("field", "")));
+                event -> true,
+                request -> true,
+                null,
+                ConsoleMessageFilter.fields(parameters.getOrDefault("field", "")));
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             if (!OTHER_PARAMETERS.contains(parameter.getKey())) {
                 filter = filter.and(parameter.getKey(), parameter.getValue());

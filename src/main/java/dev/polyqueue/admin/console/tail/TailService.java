@@ -6,7 +6,7 @@ import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.admin.testtools.history.MessageHistory.NumberedEvent;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.ArrayList;
@@ -37,9 +37,9 @@ class TailService {
 
     private final ObjectProvider<MessageHistory> history;
     private final ObjectProvider<RequestJournal> journal;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
 
-    TailService(ObjectProvider<MessageHistory> history, ObjectProvider<RequestJournal> journal, ApiNames apis) {
+    TailService(ObjectProvider<MessageHistory> history, ObjectProvider<RequestJournal> journal, ApiRegistry apis) {
         this.history = history;
         this.journal = journal;
         this.apis = apis;

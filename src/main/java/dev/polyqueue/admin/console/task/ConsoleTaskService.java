@@ -2,16 +2,16 @@ package dev.polyqueue.admin.console.task;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
-import dev.polyqueue.admin.console.message.MessageFilter;
+import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.admin.console.message.MessageKeys;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.List;
@@ -28,11 +28,15 @@ class ConsoleTaskService {
     private final QueueCatalog catalog;
     private final BulkTaskService tasks;
     private final TaskMessageSelector selector;
-    private final Clocks clocks;
-    private final ApiNames apis;
+    private final ClockRegistry clocks;
+    private final ApiRegistry apis;
 
     ConsoleTaskService(
-            QueueCatalog catalog, BulkTaskService tasks, TaskMessageSelector selector, Clocks clocks, ApiNames apis) {
+            QueueCatalog catalog,
+            BulkTaskService tasks,
+            TaskMessageSelector selector,
+            ClockRegistry clocks,
+            ApiRegistry apis) {
         this.catalog = catalog;
         this.tasks = tasks;
         this.selector = selector;
@@ -54,7 +58,7 @@ class ConsoleTaskService {
     TaskView create(
             QueueReference reference, Map<String, String> parameters, @Nullable String group, TaskRequest request) {
         Queue queue = catalog.findToChange(reference);
-        MessageFilter filter = MessageFilter.of(parameters, apis.of(queue));
+        ConsoleMessageFilter filter = ConsoleMessageFilter.of(parameters, apis.of(queue));
         ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
         BulkTask task = tasks.create(queue, chosen, request.action().toBulkAction(), request.perSecond());
         selector.begin(task, queue, chosen, filter, !Boolean.FALSE.equals(request.start()));

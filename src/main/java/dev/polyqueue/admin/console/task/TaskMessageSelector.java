@@ -1,6 +1,6 @@
 package dev.polyqueue.admin.console.task;
 
-import dev.polyqueue.admin.console.message.MessageFilter;
+import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
 import dev.polyqueue.engine.bulk.BulkAction;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
@@ -12,7 +12,7 @@ import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.search.SearchPage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -33,13 +33,13 @@ final class TaskMessageSelector {
 
     private final BulkTaskService tasks;
     private final MessageSearchService search;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final Executor executor;
 
     TaskMessageSelector(
             BulkTaskService tasks,
             MessageSearchService search,
-            Clocks clocks,
+            ClockRegistry clocks,
             @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME) Executor executor) {
         this.tasks = tasks;
         this.search = search;
@@ -48,7 +48,7 @@ final class TaskMessageSelector {
     }
 
     /** @param start whether to start the task once all messages are selected */
-    void begin(BulkTask task, Queue queue, ConsumerGroup consumerGroup, MessageFilter filter, boolean start) {
+    void begin(BulkTask task, Queue queue, ConsumerGroup consumerGroup, ConsoleMessageFilter filter, boolean start) {
         executor.execute(() -> {
             try {
                 if (select(task, queue, consumerGroup, filter)) {
@@ -68,9 +68,9 @@ final class TaskMessageSelector {
     }
 
     /** Returns false if the task was cancelled. */
-    private boolean select(BulkTask task, Queue queue, ConsumerGroup consumerGroup, MessageFilter filter) {
+    private boolean select(BulkTask task, Queue queue, ConsumerGroup consumerGroup, ConsoleMessageFilter filter) {
         long startedAt = clocks.now(queue.account());
-        MessageFilter all = filter.withOrder(SearchOrder.NEWEST_FIRST, false);
+        ConsoleMessageFilter all = filter.withOrder(SearchOrder.NEWEST_FIRST, false);
         MessagePosition position = null;
         do {
             SearchPage step = search.next(queue, consumerGroup, all.criteria(), position, MAX_PER_STEP);

@@ -3,14 +3,14 @@ package dev.polyqueue.admin.console.topic;
 import dev.polyqueue.admin.console.catalog.AccountFilter;
 import dev.polyqueue.admin.console.delivery.DeliveryCounter;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.SubscriptionDescription;
-import dev.polyqueue.api.TopicActions;
+import dev.polyqueue.api.TopicAdminAdapter;
 import dev.polyqueue.api.TopicMessage;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
@@ -38,18 +38,18 @@ class ConsoleTopicService {
     private static final int MAX_EVENTS = 20;
 
     private final TopicService topics;
-    private final TopicApis topicApis;
+    private final TopicApiRegistry topicApis;
     private final DeliveryCounter deliveries;
-    private final Clocks clocks;
-    private final ApiNames apis;
+    private final ClockRegistry clocks;
+    private final ApiRegistry apis;
     private final @Nullable MessageHistory history;
 
     ConsoleTopicService(
             TopicService topics,
-            TopicApis topicApis,
+            TopicApiRegistry topicApis,
             DeliveryCounter deliveries,
-            Clocks clocks,
-            ApiNames apis,
+            ClockRegistry clocks,
+            ApiRegistry apis,
             @Nullable MessageHistory history) {
         this.topics = topics;
         this.topicApis = topicApis;
@@ -68,10 +68,10 @@ class ConsoleTopicService {
     }
 
     private TopicView view(Topic topic, long waiting) {
-        TopicActions actions = topicApis.of(topic);
-        List<Subscription> subscriptions = actions.subscriptions(topic);
+        TopicAdminAdapter adapter = topicApis.of(topic);
+        List<Subscription> subscriptions = adapter.subscriptions(topic);
         return new TopicView(
-                actions.api().name(),
+                adapter.api().name(),
                 topic.key().account(),
                 topic.key().region(),
                 topic.key().name(),
@@ -82,7 +82,7 @@ class ConsoleTopicService {
                         .filter(subscription ->
                                 topicApis.latestFailure(topic, subscription).isPresent())
                         .map(subscription ->
-                                actions.describe(topic, subscription).label())
+                                adapter.describe(topic, subscription).label())
                         .toList());
     }
 
@@ -90,20 +90,20 @@ class ConsoleTopicService {
         Topic topic = find(reference);
         Map<Long, WaitingPushes> waiting = topics.waiting(topic).stream()
                 .collect(Collectors.toMap(WaitingPushes::subscriptionId, Function.identity()));
-        TopicActions actions = topicApis.of(topic);
+        TopicAdminAdapter adapter = topicApis.of(topic);
         return new TopicDetails(
-                actions.api().name(),
+                adapter.api().name(),
                 topic.key().account(),
                 topic.key().region(),
                 topic.key().name(),
-                actions.arn(topic),
+                adapter.arn(topic),
                 topic.isFifo(),
                 Instant.ofEpochMilli(clocks.now(topic.key().account())),
                 Instant.ofEpochMilli(topic.createdAt()),
                 topic.definition().maximumMessageSize(),
                 new TreeMap<>(topic.definition().tags()),
                 deliveries.unmatched(topic),
-                actions.subscriptions(topic).stream()
+                adapter.subscriptions(topic).stream()
                         .map(subscription -> view(topic, subscription, waiting.get(subscription.id())))
                         .toList());
     }

@@ -4,14 +4,14 @@ import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
-import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.sns.function.FunctionDelivery;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.function.FunctionRegistry;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.ServerConsumers;
@@ -32,14 +32,14 @@ final class AccountLifecycle {
 
     private final RandomGenerator random = new SecureRandom();
     private final AccountService store;
-    private final AccountQueues queues;
+    private final AccountProvisioner provisioner;
     private final FunctionRegistry functions;
     private final AccountTime time;
-    private final QuietAccounts quiet;
-    private final Receivers receivers;
+    private final IdleAccountWaiter idleWaiter;
+    private final ReceiverRegistry receivers;
     private final ServerConsumers consumers;
-    private final Faults faults;
-    private final ApiNames apis;
+    private final FaultRegistry faults;
+    private final ApiRegistry apis;
     private final Invoker invoker;
     private final FunctionDelivery topicInvocations;
     private final RequestJournal journal;
@@ -48,24 +48,24 @@ final class AccountLifecycle {
 
     AccountLifecycle(
             AccountService store,
-            AccountQueues queues,
+            AccountProvisioner provisioner,
             FunctionRegistry functions,
             AccountTime time,
-            QuietAccounts quiet,
-            Receivers receivers,
+            IdleAccountWaiter idleWaiter,
+            ReceiverRegistry receivers,
             ServerConsumers consumers,
-            Faults faults,
-            ApiNames apis,
+            FaultRegistry faults,
+            ApiRegistry apis,
             Invoker invoker,
             FunctionDelivery topicInvocations,
             RequestJournal journal,
             List<AccountState> states,
             DatabaseBulkhead database) {
         this.store = store;
-        this.queues = queues;
+        this.provisioner = provisioner;
         this.functions = functions;
         this.time = time;
-        this.quiet = quiet;
+        this.idleWaiter = idleWaiter;
         this.receivers = receivers;
         this.consumers = consumers;
         this.faults = faults;
@@ -84,10 +84,10 @@ final class AccountLifecycle {
         journal.reset(account.names()); // earlier requests to the default account are not this test's
         database.run(() -> {
             try {
-                queues.declare(account, queueFile, true);
+                provisioner.declare(account, queueFile, true);
             } catch (InvalidRequestException invalid) {
                 store.delete(account.name());
-                queues.forget(account);
+                provisioner.forget(account);
                 throw invalid;
             }
         });
@@ -96,7 +96,7 @@ final class AccountLifecycle {
 
     /** Applies a queue file to existing accounts. */
     void declare(TestAccounts accounts, String queueFile) {
-        database.run(() -> queues.declare(accounts, queueFile, false));
+        database.run(() -> provisioner.declare(accounts, queueFile, false));
     }
 
     /**
@@ -110,7 +110,7 @@ final class AccountLifecycle {
             database.run(() -> accounts.forEach(store::discardPushes));
             topicInvocations.withdraw(accounts);
             Futures.await(consumers.restart(accounts));
-            long inFlight = quiet.awaitNothingInFlight(accounts, wait);
+            long inFlight = idleWaiter.awaitNothingInFlight(accounts, wait);
             resetAndRemove(accounts, () -> accounts.forEach(store::purge));
             return inFlight;
         });
@@ -121,7 +121,7 @@ final class AccountLifecycle {
         Set<String> names = accounts.names();
         Runnable remove = () -> {
             names.forEach(store::delete);
-            queues.forget(accounts);
+            provisioner.forget(accounts);
         };
         receivers.whilePaused(names, () -> {
             Futures.await(consumers.restart(names));
@@ -143,7 +143,7 @@ final class AccountLifecycle {
             topicInvocations.withdraw(accounts);
             invoker.reset(accounts);
             states.forEach(state -> state.reset(accounts));
-            queues.createMissing(accounts);
+            provisioner.createMissing(accounts);
         });
     }
 }

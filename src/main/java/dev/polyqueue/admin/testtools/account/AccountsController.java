@@ -6,7 +6,7 @@ import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.queue.Provider;
@@ -58,8 +58,8 @@ class AccountsController {
 
     private final AccountLifecycle lifecycle;
     private final QueueService queues;
-    private final ApiNames apis;
-    private final UnusedAccounts unused;
+    private final ApiRegistry apis;
+    private final AccountUsageTracker usageTracker;
     private final DatabaseBulkhead database;
 
     /** Generating a key is slow, so all accounts share one. */
@@ -68,13 +68,13 @@ class AccountsController {
     AccountsController(
             AccountLifecycle lifecycle,
             QueueService queues,
-            ApiNames apis,
-            UnusedAccounts unused,
+            ApiRegistry apis,
+            AccountUsageTracker usageTracker,
             DatabaseBulkhead database) {
         this.lifecycle = lifecycle;
         this.queues = queues;
         this.apis = apis;
-        this.unused = unused;
+        this.usageTracker = usageTracker;
         this.database = database;
     }
 
@@ -236,7 +236,7 @@ class AccountsController {
         TestAccounts accounts = account.equals(TestAccounts.DEFAULT)
                 ? TestAccounts.defaultsOf(apis.all())
                 : new TestAccounts(Set.of(account));
-        unused.used(accounts.names());
+        usageTracker.used(accounts.names());
         return accounts;
     }
 

@@ -4,12 +4,12 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.Due;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
@@ -40,11 +40,11 @@ class ClockController {
     private static final Logger log = LoggerFactory.getLogger(ClockController.class);
     private static final Duration MAX_ADVANCE = Duration.ofDays(3_650);
 
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final AccountTime time;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
 
-    ClockController(Clocks clocks, AccountTime time, ApiNames apis) {
+    ClockController(ClockRegistry clocks, AccountTime time, ApiRegistry apis) {
         this.clocks = clocks;
         this.time = time;
         this.apis = apis;

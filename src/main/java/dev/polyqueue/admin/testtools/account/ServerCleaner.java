@@ -6,7 +6,7 @@ import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.ServerState;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.launcher.ControlServer;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class ServerCleaner {
 
     private final AccountService store;
     private final AccountLifecycle lifecycle;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final Dispatcher pushes;
     private final List<ServerState> states;
     private final WorkerPool testToolsPool;
@@ -35,7 +35,7 @@ final class ServerCleaner {
     ServerCleaner(
             AccountService store,
             AccountLifecycle lifecycle,
-            Clocks clocks,
+            ClockRegistry clocks,
             Dispatcher pushes,
             List<ServerState> states,
             WorkerPool testToolsPool) {

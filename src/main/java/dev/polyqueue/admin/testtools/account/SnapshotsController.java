@@ -7,7 +7,7 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.engine.function.FunctionRegistry;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.engine.testtools.Snapshot;
@@ -43,7 +43,7 @@ class SnapshotsController implements AccountState {
 
     private final AccountService accounts;
     private final FunctionRegistry functions;
-    private final Receivers receivers;
+    private final ReceiverRegistry receivers;
     private final ServerConsumers consumers;
     private final History history;
     private final DatabaseBulkhead database;
@@ -53,7 +53,7 @@ class SnapshotsController implements AccountState {
     SnapshotsController(
             AccountService accounts,
             FunctionRegistry functions,
-            Receivers receivers,
+            ReceiverRegistry receivers,
             ServerConsumers consumers,
             History history,
             DatabaseBulkhead database) {

@@ -3,16 +3,16 @@ package dev.polyqueue.admin.testtools.account;
 import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.AccountClockService;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.ServerConsumers;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.platform.http.BeforeWebServer;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class TestAccountConfiguration {
     private static final Duration MAX_WAIT_FOR_ENDPOINTS = Duration.ofSeconds(20);
 
     @Bean
-    WebMvcConfigurer testAccountsWebMvc(ApiNames apis, UnusedAccounts unused) {
+    WebMvcConfigurer testAccountsWebMvc(ApiRegistry apis, AccountUsageTracker unused) {
         return new WebMvcConfigurer() {
 
             @Override
@@ -45,13 +45,13 @@ class TestAccountConfiguration {
 
     @Bean
     AccountTime accountTime(
-            Clocks clocks,
+            ClockRegistry clocks,
             AccountService accounts,
             AccountClockService savedClocks,
             QueueService queues,
             MessageService messages,
             Dispatcher pushes,
-            Receivers receivers,
+            ReceiverRegistry receivers,
             ServerConsumers consumers,
             ExecutorService accountExecutor) {
         return new AccountTime(
@@ -68,7 +68,7 @@ class TestAccountConfiguration {
     }
 
     @Bean
-    UnusedAccounts unusedAccounts(
+    AccountUsageTracker accountUsageTracker(
             AccountService accounts,
             ClockController clocks,
             SnapshotsController snapshots,
@@ -76,7 +76,7 @@ class TestAccountConfiguration {
             ExecutorService accountExecutor) {
         // Returning a clock waits for the account executor, so it must not run there.
         AccountState accountClocks = unused -> testToolsPool.run(() -> clocks.returnUnused(unused));
-        return new UnusedAccounts(
+        return new AccountUsageTracker(
                 System::nanoTime,
                 accounts::markUsed,
                 List.of(accountClocks, snapshots),
@@ -85,7 +85,7 @@ class TestAccountConfiguration {
 
     /** Restores the saved clocks. Like all others, they return to real time after an hour without use. */
     @Bean
-    BeforeWebServer restoreClocks(AccountClockService clocks, UnusedAccounts unused) {
+    BeforeWebServer restoreClocks(AccountClockService clocks, AccountUsageTracker unused) {
         return new BeforeWebServer(() -> unused.used(clocks.restoreAll()));
     }
 }

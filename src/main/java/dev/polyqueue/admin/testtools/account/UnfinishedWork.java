@@ -2,14 +2,14 @@ package dev.polyqueue.admin.testtools.account;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
-import dev.polyqueue.admin.testtools.fault.Duplicates;
+import dev.polyqueue.admin.testtools.fault.DuplicateStore;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.PollHistory;
-import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.engine.concurrent.Deadline;
@@ -43,8 +43,8 @@ public final class UnfinishedWork {
     private final TopicService topics;
     private final MessageService messages;
     private final PollHistory polls;
-    private final Pollers triggers;
-    private final Duplicates duplicates;
+    private final PollerSupervisor triggers;
+    private final DuplicateStore duplicates;
     private final History history;
     private final DatabaseBulkhead database;
 
@@ -53,8 +53,8 @@ public final class UnfinishedWork {
             TopicService topics,
             MessageService messages,
             PollHistory polls,
-            Pollers triggers,
-            Duplicates duplicates,
+            PollerSupervisor triggers,
+            DuplicateStore duplicates,
             History history,
             DatabaseBulkhead database) {
         this.queues = queues;

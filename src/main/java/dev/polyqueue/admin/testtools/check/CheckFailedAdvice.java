@@ -15,16 +15,16 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class CheckFailedAdvice {
 
-    private final Reports reports;
+    private final ReportGenerator reportGenerator;
 
-    CheckFailedAdvice(Reports reports) {
-        this.reports = reports;
+    CheckFailedAdvice(ReportGenerator reportGenerator) {
+        this.reportGenerator = reportGenerator;
     }
 
     @ExceptionHandler
     ResponseEntity<Problem> handle(CheckFailedException failed, HttpServletRequest request) {
-        String text =
-                reports.complete(String.valueOf(failed.getMessage()), failed.accounts(), Reports.serverUrl(request));
+        String text = reportGenerator.complete(
+                String.valueOf(failed.getMessage()), failed.accounts(), ReportGenerator.serverUrl(request));
         return Problem.of(failed.status(), failed.code(), text).toResponse(request.getServletPath());
     }
 }

@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * Signals a failed check. {@link CheckFailedAdvice} responds with its message, followed by the context from
- * {@link Reports#complete}.
+ * {@link ReportGenerator#complete}.
  */
 final class CheckFailedException extends RuntimeException {
 

@@ -193,7 +193,7 @@ record ContentMatcher(boolean isRaw) {
     }
 
     private static String onlyInside(Content<?> content) {
-        return " only " + MessageTexts.inside(content.wrappers())
+        return " only " + MessageDescriber.inside(content.wrappers())
                 + (content.wrappers().contains(Wrapper.JSON_STRING) ? " (it was serialized twice)" : "");
     }
 

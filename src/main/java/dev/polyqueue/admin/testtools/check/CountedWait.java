@@ -2,8 +2,8 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
-import dev.polyqueue.admin.testtools.account.QuietAccounts;
-import dev.polyqueue.admin.testtools.account.QuietAccounts.Outcome;
+import dev.polyqueue.admin.testtools.account.IdleAccountWaiter;
+import dev.polyqueue.admin.testtools.account.IdleAccountWaiter.Outcome;
 import dev.polyqueue.admin.testtools.account.UnfinishedWork;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
@@ -28,31 +28,31 @@ import org.springframework.stereotype.Component;
 @ConditionalOnTestTools
 final class CountedWait {
 
-    private final Waits waits;
-    private final QuietAccounts quiet;
+    private final ConditionWaiter waiter;
+    private final IdleAccountWaiter idleWaiter;
     private final History history;
     private final RequestJournal journal;
-    private final MappedQueues mapped;
+    private final MappingInspector mappingInspector;
     private final UnfinishedWork work;
-    private final MessageTexts texts;
+    private final MessageDescriber describer;
     private final DatabaseBulkhead database;
 
     CountedWait(
-            Waits waits,
-            QuietAccounts quiet,
+            ConditionWaiter waiter,
+            IdleAccountWaiter idleWaiter,
             History history,
             RequestJournal journal,
-            MappedQueues mapped,
+            MappingInspector mappingInspector,
             UnfinishedWork work,
-            MessageTexts texts,
+            MessageDescriber describer,
             DatabaseBulkhead database) {
-        this.waits = waits;
-        this.quiet = quiet;
+        this.waiter = waiter;
+        this.idleWaiter = idleWaiter;
         this.history = history;
         this.journal = journal;
-        this.mapped = mapped;
+        this.mappingInspector = mappingInspector;
         this.work = work;
-        this.texts = texts;
+        this.describer = describer;
         this.database = database;
     }
 
@@ -63,7 +63,7 @@ final class CountedWait {
      * @return what keeps an exact check from passing although its count is right, if anything does
      */
     Optional<Objection> await(Set<String> accounts, ExpectedCount expected, IntSupplier count) {
-        waits.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count());
+        waiter.until(accounts, expected.maxWait(), () -> count.getAsInt() >= expected.count());
         return expected.isExact() ? new Settling(accounts, expected, count).run() : Optional.empty();
     }
 
@@ -75,9 +75,9 @@ final class CountedWait {
      */
     Outcome settle(Set<String> accounts, Duration settle, Duration atMost, BooleanSupplier isDecided) {
         Deadline deadline = Deadline.after(atMost);
-        Supplier<Outcome> watch = quiet.watch(accounts, settle, deadline);
+        Supplier<Outcome> watch = idleWaiter.watch(accounts, settle, deadline);
         AtomicReference<Outcome> latest = new AtomicReference<>(Outcome.BUSY);
-        waits.until(accounts, deadline, QuietAccounts.POLL, () -> {
+        waiter.until(accounts, deadline, IdleAccountWaiter.POLL, () -> {
             latest.set(isDecided.getAsBoolean() ? Outcome.QUIET : watch.get());
             return latest.get() != Outcome.BUSY;
         });
@@ -139,7 +139,9 @@ final class CountedWait {
 
         /** Only the history knows of a mapping that has been removed. */
         private boolean isPolled() {
-            return journal.hasReceived(accounts) || !mapped.in(accounts).isEmpty() || hasEvent(EventType.RECEIVED);
+            return journal.hasReceived(accounts)
+                    || !mappingInspector.in(accounts).isEmpty()
+                    || hasEvent(EventType.RECEIVED);
         }
 
         /** In an account that no client has used, the application may not even have started. */
@@ -152,9 +154,9 @@ final class CountedWait {
         }
 
         private Optional<Objection> awaitConsumer() {
-            return waits.until(accounts, expected.patience(), () -> isPolled() || hasFailed())
+            return waiter.until(accounts, expected.patience(), () -> isPolled() || hasFailed())
                     ? findUnfinishedWork()
-                    : Optional.of(Objection.notPolled(accounts, expected.patience(), pending(), texts));
+                    : Optional.of(Objection.notPolled(accounts, expected.patience(), pending(), describer));
         }
 
         private Optional<Objection> findUnfinishedWork() {
@@ -170,7 +172,7 @@ final class CountedWait {
         }
 
         private Optional<Objection> objectToWorkLeft() {
-            long left = quiet.countWorkLeft(accounts);
+            long left = idleWaiter.countWorkLeft(accounts);
             return left == 0 ? Optional.empty() : unfinished(left, listWork());
         }
 
@@ -181,7 +183,7 @@ final class CountedWait {
         private Optional<Objection> awaitEnd(List<MessageCopy> copies) {
             Set<Object> keys = copies.stream().map(Settling::key).collect(Collectors.toSet());
             Predicate<MessageCopy> isAwaited = copy -> keys.contains(key(copy));
-            waits.until(accounts, expected.settle(), () -> pending().stream().noneMatch(isAwaited) || hasFailed());
+            waiter.until(accounts, expected.settle(), () -> pending().stream().noneMatch(isAwaited) || hasFailed());
             List<MessageCopy> left = listWork().stream().filter(isAwaited).toList();
             return left.isEmpty() ? settleAgain() : unfinished(left.size(), left);
         }
@@ -196,7 +198,7 @@ final class CountedWait {
 
         private Optional<Objection> unfinished(long number, List<MessageCopy> known) {
             return database.query(() -> Optional.of(Objection.unfinished(
-                    number, expected.settle(), known, work.withWaitingDuplicates(accounts), texts)));
+                    number, expected.settle(), known, work.withWaitingDuplicates(accounts), describer)));
         }
 
         private List<MessageCopy> pending() {

@@ -11,7 +11,7 @@ import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.testtools.AccountTime;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -30,11 +30,11 @@ class DeadLetterClock {
 
     private final History history;
     private final SourceFinder finder;
-    private final MappedQueues mapped;
-    private final Waits waits;
-    private final Clocks clocks;
+    private final MappingInspector mappingInspector;
+    private final ConditionWaiter waiter;
+    private final ClockRegistry clocks;
     private final AccountTime time;
-    private final MessageTexts texts;
+    private final MessageDescriber describer;
     private final DatabaseBulkhead database;
 
     /** The numbers of the events that earlier calls have returned, so that each dead letter satisfies only one call. */
@@ -47,19 +47,19 @@ class DeadLetterClock {
     DeadLetterClock(
             History history,
             SourceFinder finder,
-            MappedQueues mapped,
-            Waits waits,
-            Clocks clocks,
+            MappingInspector mappingInspector,
+            ConditionWaiter waiter,
+            ClockRegistry clocks,
             AccountTime time,
-            MessageTexts texts,
+            MessageDescriber describer,
             DatabaseBulkhead database) {
         this.history = history;
         this.finder = finder;
-        this.mapped = mapped;
-        this.waits = waits;
+        this.mappingInspector = mappingInspector;
+        this.waiter = waiter;
         this.clocks = clocks;
         this.time = time;
-        this.texts = texts;
+        this.describer = describer;
         this.database = database;
     }
 
@@ -74,7 +74,7 @@ class DeadLetterClock {
     MessageCopy advance(Set<String> accounts, SourceFilter filter, Duration maxWait, Duration processingTime) {
         long reset = lastReset(accounts);
         Deadline deadline = Deadline.after(maxWait);
-        waits.untilQueried(
+        waiter.untilQueried(
                 accounts,
                 deadline,
                 () -> !database.query(deadline, () -> finder.find(accounts, filter))
@@ -196,7 +196,7 @@ class DeadLetterClock {
                 }
                 handled = latestDelivery();
                 int receives = receives();
-                boolean settled = mapped.of(sources).isEmpty() ? awaitConsumer() : awaitFunction();
+                boolean settled = mappingInspector.of(sources).isEmpty() ? awaitConsumer() : awaitFunction();
                 if (!settled && receives() <= receives) { // a newer delivery gets its own time
                     endVisibilityTimeouts();
                 }
@@ -205,7 +205,7 @@ class DeadLetterClock {
 
         private boolean awaitDelivery() {
             database.run(() -> finder.moveDueDeadLetters(sources));
-            return waits.until(accounts, maxWait, () -> {
+            return waiter.until(accounts, maxWait, () -> {
                 read();
                 return deadLetter().isPresent() || areAllGone() || latestDelivery() > handled;
             });
@@ -218,22 +218,23 @@ class DeadLetterClock {
         }
 
         private boolean awaitConsumer() {
-            return waits.until(accounts, processingTime, this::isSettled);
+            return waiter.until(accounts, processingTime, this::isSettled);
         }
 
         /** Fails without an outcome, because the messages would stay hidden however far the clock moved. */
         private boolean awaitFunction() {
             Duration patience = ObjectUtils.max(maxWait, processingTime);
-            boolean hasOutcome = waits.untilQueried(
+            boolean hasOutcome = waiter.untilQueried(
                     accounts,
                     Deadline.after(patience),
-                    () -> mapped.awaitIdle(accounts, patience)
-                            && MappedQueues.notReached(mapped.of(sources)).isEmpty());
+                    () -> mappingInspector.awaitIdle(accounts, patience)
+                            && MappingInspector.notReached(mappingInspector.of(sources))
+                                    .isEmpty());
             boolean settled = isSettled();
             if (!hasOutcome && !settled) {
                 throw CheckFailedException.timeout(
                         expectation() + "a function has not answered" + FailureTexts.within(patience) + ":"
-                                + texts.states(pending().toList()),
+                                + describer.states(pending().toList()),
                         accounts);
             }
             return settled;
@@ -269,7 +270,7 @@ class DeadLetterClock {
                         ? "none was" + FailureTexts.within(Durations.MAX_WAIT)
                         : (receives() == 0 ? "nobody received one" : "nobody received one again")
                                 + FailureTexts.within(maxWait);
-                return CheckFailedException.timeout(expected + why + ":" + texts.states(left), accounts);
+                return CheckFailedException.timeout(expected + why + ":" + describer.states(left), accounts);
             }
             List<MessageCopy> gone = copies.stream()
                     .filter(copy ->
@@ -281,7 +282,8 @@ class DeadLetterClock {
             }
             boolean deleted = gone.stream().allMatch(copy -> copy.last().type() == EventType.DELETED);
             String why = deleted ? "the consumer deleted " + (gone.size() == 1 ? "it" : "them all") : "none is left";
-            return CheckFailedException.conflict("MessageGone", expected + why + ":" + texts.states(gone), accounts);
+            return CheckFailedException.conflict(
+                    "MessageGone", expected + why + ":" + describer.states(gone), accounts);
         }
     }
 }

@@ -7,7 +7,7 @@ import dev.polyqueue.admin.testtools.Redaction;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.EventView;
-import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -33,10 +33,10 @@ import org.springframework.web.bind.annotation.RestController;
 class DeadLetterClockController {
 
     private final DeadLetterClock clock;
-    private final SourceNames names;
-    private final IdleWarnings idleWarnings;
+    private final SourceNameResolver names;
+    private final IdleWarningTracker idleWarnings;
 
-    DeadLetterClockController(DeadLetterClock clock, SourceNames names, IdleWarnings idleWarnings) {
+    DeadLetterClockController(DeadLetterClock clock, SourceNameResolver names, IdleWarningTracker idleWarnings) {
         this.clock = clock;
         this.names = names;
         this.idleWarnings = idleWarnings;

@@ -33,20 +33,21 @@ final class EventExplanation {
 
     private final EventFilter filter;
     private final ExpectedCount expected;
-    private final MessageTexts texts;
+    private final MessageDescriber describer;
 
     /** The queues that the filter selects. */
     private final Set<QueueKey> queues;
 
     /** @param sources the sources that the filter currently selects */
-    EventExplanation(EventFilter filter, List<EventSource> sources, ExpectedCount expected, MessageTexts texts) {
+    EventExplanation(
+            EventFilter filter, List<EventSource> sources, ExpectedCount expected, MessageDescriber describer) {
         this.filter = filter;
         this.queues = sources.stream()
                 .flatMap(source ->
                         source instanceof InQueue in ? Stream.of(in.queue().key()) : Stream.empty())
                 .collect(Collectors.toSet());
         this.expected = expected;
-        this.texts = texts;
+        this.describer = describer;
     }
 
     /**
@@ -59,15 +60,15 @@ final class EventExplanation {
         StringBuilder text = new StringBuilder(expected.notMet(filter.noun(), filter.criteria(), found.size()));
         List<MessageEvent> shown;
         if (found.size() > expected.count()) {
-            shown = found.stream().limit(MessageTexts.MAX_LINES).toList();
+            shown = found.stream().limit(MessageDescriber.MAX_LINES).toList();
             text.append(shown.size() < found.size() ? ", beginning with:" : ":");
-            shown.forEach(event -> text.append("\n- ").append(texts.event(event)));
+            shown.forEach(event -> text.append("\n- ").append(describer.event(event)));
         } else {
             shown = nearMisses(latestFirst);
             text.append(shown.isEmpty() ? "." : ". The closest:");
-            shown.forEach(event -> text.append(texts.nearMiss(event, filter.differences(event))));
+            shown.forEach(event -> text.append(describer.nearMiss(event, filter.differences(event))));
         }
-        String states = texts.states(relevantCopies(latestFirst, shown, found.size() < expected.count()));
+        String states = describer.states(relevantCopies(latestFirst, shown, found.size() < expected.count()));
         if (!states.isEmpty()) {
             text.append("\nWhat became of the messages:").append(states);
         } else if (all.isEmpty()) {

@@ -8,7 +8,7 @@ import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
-import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.admin.testtools.history.TracedMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -45,7 +45,7 @@ final class EventFilter {
      */
     private record Criterion(String name, String expected, Function<MessageEvent, Optional<Difference>> difference) {}
 
-    private final SourceNames names;
+    private final SourceNameResolver names;
     private final SourceFilter sources;
     private final ContentMatcher content;
     private final Set<EventType> types = EnumSet.noneOf(EventType.class);
@@ -61,7 +61,7 @@ final class EventFilter {
      * @param others the names of parameters that are not criteria
      * @throws InvalidRequestException if a parameter is unknown, or no event could meet the criteria
      */
-    EventFilter(Map<String, String> parameters, SourceFilter sources, Set<String> others, SourceNames names) {
+    EventFilter(Map<String, String> parameters, SourceFilter sources, Set<String> others, SourceNameResolver names) {
         this.names = names;
         this.sources = sources;
         this.content = new ContentMatcher(isRaw(parameters));
@@ -168,7 +168,7 @@ final class EventFilter {
         return sources.narrow(event, names);
     }
 
-    /** See {@link SourceNames#skip}. */
+    /** See {@link SourceNameResolver#skip}. */
     Optional<MessageEvent> skip(MessageEvent sent, Predicate<ConsumerGroup> wanted) {
         return names.skip(sent, wanted);
     }

@@ -7,7 +7,7 @@ import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
-import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.http.Problem;
@@ -42,23 +42,23 @@ import org.springframework.web.bind.annotation.RestController;
 class EventsController {
 
     private final History history;
-    private final EventChecks checks;
+    private final EventChecker checker;
     private final SourceFinder finder;
-    private final SourceNames names;
-    private final IdleWarnings idleWarnings;
+    private final SourceNameResolver names;
+    private final IdleWarningTracker idleWarnings;
     private final WorkerPool pool;
     private final DatabaseBulkhead database;
 
     EventsController(
             History history,
-            EventChecks checks,
+            EventChecker checker,
             SourceFinder finder,
-            SourceNames names,
-            IdleWarnings idleWarnings,
+            SourceNameResolver names,
+            IdleWarningTracker idleWarnings,
             WorkerPool testToolsPool,
             DatabaseBulkhead database) {
         this.history = history;
-        this.checks = checks;
+        this.checker = checker;
         this.finder = finder;
         this.names = names;
         this.idleWarnings = idleWarnings;
@@ -133,7 +133,7 @@ class EventsController {
         return () -> {
             EventFilter filter = database.query(
                     Deadline.after(expected.maxWait()), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS));
-            EventChecks.Found found = checks.check(accounts.names(), after, filter, expected);
+            EventChecker.Found found = checker.check(accounts.names(), after, filter, expected);
             idleWarnings.checked(filter, found.events());
             return new Events(views(found.events()), String.valueOf(found.cursor()));
         };

@@ -7,10 +7,10 @@ import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.fault.Fault;
+import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.admin.testtools.fault.FaultRequest;
-import dev.polyqueue.admin.testtools.fault.Faults;
 import dev.polyqueue.admin.testtools.history.History;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -41,15 +41,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE + "/faults")
 class FaultsController {
 
-    private final Faults faults;
-    private final ApiNames apis;
+    private final FaultRegistry faults;
+    private final ApiRegistry apis;
     private final History history;
-    private final FaultChecks checks;
+    private final FaultChecker checker;
     private final SourceFinder finder;
 
-    FaultsController(Faults faults, ApiNames apis, History history, FaultChecks checks, SourceFinder finder) {
+    FaultsController(
+            FaultRegistry faults, ApiRegistry apis, History history, FaultChecker checker, SourceFinder finder) {
         this.finder = finder;
-        this.checks = checks;
+        this.checker = checker;
         this.history = history;
         this.faults = faults;
         this.apis = apis;
@@ -86,7 +87,7 @@ class FaultsController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     FaultView addFault(TestAccounts accounts, @RequestBody @Valid FaultRequest request) {
-        SourceFilter target = finder.withPlainNames(accounts.names(), FaultChecks.target(request));
+        SourceFilter target = finder.withPlainNames(accounts.names(), FaultChecker.target(request));
         Fault fault = request.withTarget(target.queue(), target.consumerGroup(), target.topic())
                 .toFault(accounts.names(), apis, history.lastNumber());
         faults.add(fault);
@@ -138,7 +139,7 @@ class FaultsController {
             @RequestParam(defaultValue = "0s") String wait) {
         Duration maxWait = Durations.wait(wait);
         int expected = hits != null ? hits : maxWait.isZero() ? 0 : 1;
-        return () -> FaultView.of(checks.awaitHits(accounts.names(), id, expected, maxWait));
+        return () -> FaultView.of(checker.awaitHits(accounts.names(), id, expected, maxWait));
     }
 
     /**
@@ -158,7 +159,7 @@ class FaultsController {
                             schema = @Schema(implementation = Problem.class)))
     Callable<Void> verifyFaults(TestAccounts accounts) {
         return () -> {
-            checks.verify(accounts.names());
+            checker.verify(accounts.names());
             return null;
         };
     }

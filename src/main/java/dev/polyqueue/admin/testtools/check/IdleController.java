@@ -11,11 +11,11 @@ import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
-import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -49,36 +49,36 @@ class IdleController {
     private final MessageService messages;
     private final History history;
     private final SourceFinder finder;
-    private final Waits waits;
+    private final ConditionWaiter waiter;
     private final WrongAccountDetector wrongAccount;
-    private final MessageTexts texts;
-    private final Reports reports;
+    private final MessageDescriber describer;
+    private final ReportGenerator reportGenerator;
     private final UnfinishedWork work;
-    private final IdleWarnings idleWarnings;
-    private final SourceNames names;
-    private final AccountWarnings warnings;
+    private final IdleWarningTracker idleWarnings;
+    private final SourceNameResolver names;
+    private final AccountWarningLog warnings;
     private final DatabaseBulkhead database;
 
     IdleController(
             MessageService messages,
             History history,
             SourceFinder finder,
-            Waits waits,
+            ConditionWaiter waiter,
             WrongAccountDetector wrongAccount,
-            MessageTexts texts,
-            Reports reports,
+            MessageDescriber describer,
+            ReportGenerator reportGenerator,
             UnfinishedWork work,
-            IdleWarnings idleWarnings,
-            SourceNames names,
-            AccountWarnings warnings,
+            IdleWarningTracker idleWarnings,
+            SourceNameResolver names,
+            AccountWarningLog warnings,
             DatabaseBulkhead database) {
         this.messages = messages;
         this.history = history;
         this.finder = finder;
-        this.waits = waits;
+        this.waiter = waiter;
         this.wrongAccount = wrongAccount;
-        this.texts = texts;
-        this.reports = reports;
+        this.describer = describer;
+        this.reportGenerator = reportGenerator;
         this.work = work;
         this.idleWarnings = idleWarnings;
         this.names = names;
@@ -157,7 +157,7 @@ class IdleController {
         Set<String> owners = accounts.names();
         SourceFilter filter = SourceFilter.ofQueue(name, consumerGroup, region);
         Duration maxWait = Durations.wait(wait);
-        String server = Reports.serverUrl(request);
+        String server = ReportGenerator.serverUrl(request);
         String path = request.getServletPath();
         return () -> {
             Deadline deadline = Deadline.after(maxWait);
@@ -165,7 +165,7 @@ class IdleController {
             if (!count.left.isNone()) {
                 String text = "Expected no message to be left" + filter + FailureTexts.within(maxWait)
                         + explanation(owners, count.counted, count.left);
-                String report = database.query(deadline, () -> reports.complete(text, owners, server));
+                String report = database.query(deadline, () -> reportGenerator.complete(text, owners, server));
                 return new NotIdle(report, count.left).toResponse(path);
             }
             wrongAccount.refuse(owners, name + " is idle");
@@ -180,7 +180,7 @@ class IdleController {
     private Count awaitNoneLeft(Set<String> accounts, SourceFilter filter, Deadline deadline) {
         List<EventSource> sources = database.query(deadline, () -> finder.require(accounts, filter, 409));
         AtomicReference<Count> latest = new AtomicReference<>();
-        waits.untilQueried(accounts, deadline, () -> {
+        waiter.untilQueried(accounts, deadline, () -> {
             Count count = database.query(deadline, () -> count(sources));
             latest.set(count);
             return count.left.isNone();
@@ -236,7 +236,7 @@ class IdleController {
                         left.visible + " visible", left.inFlight + " in flight", left.delayed + " delayed")
                 .filter(count -> !count.startsWith("0"))
                 .toList();
-        String states = texts.states(MessageCopy.in(sources, history.sinceReset(accounts)).stream()
+        String states = describer.states(MessageCopy.in(sources, history.sinceReset(accounts)).stream()
                 .filter(MessageCopy::isPending)
                 .toList());
         return ", but found " + FailureTexts.list(counts) + (states.isEmpty() ? "." : ":" + states);

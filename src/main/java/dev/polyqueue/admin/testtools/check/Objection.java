@@ -17,11 +17,12 @@ record Objection(String code, String reason) {
     private static final String OPTION = "set allowPending (allow_pending in Python).";
 
     /** @param unread the messages that are waiting for a consumer */
-    static Objection notPolled(Set<String> accounts, Duration waited, List<MessageCopy> unread, MessageTexts texts) {
+    static Objection notPolled(
+            Set<String> accounts, Duration waited, List<MessageCopy> unread, MessageDescriber describer) {
         return new Objection(
                 "NotPolled",
                 "nobody has asked for any message in " + FailureTexts.accounts(accounts) + FailureTexts.within(waited)
-                        + ". Is the application running?" + texts.states(unread)
+                        + ". Is the application running?" + describer.states(unread)
                         + "\nIf that is intended, as in a test of a producer, " + OPTION);
     }
 
@@ -30,8 +31,12 @@ record Objection(String code, String reason) {
      * @param duplicated the consumer groups in which a fault's duplicate is waiting
      */
     static Objection unfinished(
-            long count, Duration settle, List<MessageCopy> known, List<InQueue> duplicated, MessageTexts texts) {
-        String states = texts.states(known) + texts.waitingDuplicates(duplicated);
+            long count,
+            Duration settle,
+            List<MessageCopy> known,
+            List<InQueue> duplicated,
+            MessageDescriber describer) {
+        String states = describer.states(known) + describer.waitingDuplicates(duplicated);
         boolean isOnlyDuplicates = known.isEmpty() && !duplicated.isEmpty();
         boolean isAnyUnread = known.stream().anyMatch(copy -> copy.source() instanceof InQueue && copy.receives() == 0);
         return new Objection(

@@ -18,11 +18,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE + "/report")
 class ReportController {
 
-    private final Reports reports;
+    private final ReportGenerator reportGenerator;
     private final DatabaseBulkhead database;
 
-    ReportController(Reports reports, DatabaseBulkhead database) {
-        this.reports = reports;
+    ReportController(ReportGenerator reportGenerator, DatabaseBulkhead database) {
+        this.reportGenerator = reportGenerator;
         this.database = database;
     }
 
@@ -35,7 +35,7 @@ class ReportController {
      */
     @GetMapping
     Callable<AccountReport> getReport(TestAccounts accounts, HttpServletRequest request) {
-        String server = Reports.serverUrl(request);
-        return () -> new AccountReport(database.call(() -> reports.of(accounts.names(), server)));
+        String server = ReportGenerator.serverUrl(request);
+        return () -> new AccountReport(database.call(() -> reportGenerator.of(accounts.names(), server)));
     }
 }

@@ -6,7 +6,7 @@ import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
 import dev.polyqueue.api.ActionCatalog;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.dispatch.ApiError;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.InvalidRequestException;
@@ -28,7 +28,7 @@ final class RequestFilter {
 
     private static final Pattern FAULT = Pattern.compile("true|false|[0-9]{1,19}");
 
-    private final ApiNames apis;
+    private final ApiRegistry apis;
     private final @Nullable String action;
     private final SourceFilter given;
     private final SourceFilter plain;
@@ -47,7 +47,7 @@ final class RequestFilter {
     RequestFilter(
             Map<String, String> parameters,
             Set<String> others,
-            ApiNames apis,
+            ApiRegistry apis,
             UnaryOperator<SourceFilter> toPlainNames) {
         for (String name : parameters.keySet()) {
             if (!PARAMETERS.contains(name) && !others.contains(name)) {

@@ -5,7 +5,7 @@ import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.journal.RequestView;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -31,13 +31,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE + "/requests")
 class RequestsController {
 
-    private final RequestChecks checks;
-    private final ApiNames apis;
+    private final RequestChecker checker;
+    private final ApiRegistry apis;
     private final SourceFinder finder;
     private final DatabaseBulkhead database;
 
-    RequestsController(RequestChecks checks, ApiNames apis, SourceFinder finder, DatabaseBulkhead database) {
-        this.checks = checks;
+    RequestsController(RequestChecker checker, ApiRegistry apis, SourceFinder finder, DatabaseBulkhead database) {
+        this.checker = checker;
         this.apis = apis;
         this.finder = finder;
         this.database = database;
@@ -103,7 +103,7 @@ class RequestsController {
         return () -> {
             RequestFilter filter =
                     database.query(Deadline.after(expected.maxWait()), () -> filter(accounts, parameters));
-            var found = checks.check(accounts.names(), after, filter, expected);
+            var found = checker.check(accounts.names(), after, filter, expected);
             return new Requests(found.requests(), String.valueOf(found.cursor()));
         };
     }

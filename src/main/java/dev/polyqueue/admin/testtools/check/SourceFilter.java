@@ -5,7 +5,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.EventSource.ToPhone;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
-import dev.polyqueue.admin.testtools.history.SourceNames;
+import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.api.aws.sns.PhoneNumbers;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects queues or topics. Every component that is not null must match; see {@link SourceNames}.
+ * Selects queues or topics. Every component that is not null must match; see {@link SourceNameResolver}.
  *
  * @param acceptsGroupName whether {@code queue} may also be a consumer group's name, such as {@code billing-dlq}. A
  *     queue with that name takes precedence, so only {@link SourceFinder} can decide this
@@ -103,7 +103,7 @@ record SourceFilter(
         return new SourceFilter(queue, consumerGroup, topic, subscription, region, true);
     }
 
-    boolean selects(EventSource source, SourceNames names) {
+    boolean selects(EventSource source, SourceNameResolver names) {
         String name = name();
         return !(source instanceof InQueue ? isAboutTopics() : isAboutQueues())
                 && (region == null || region.equals(source.region()))
@@ -118,7 +118,7 @@ record SourceFilter(
     }
 
     /** Limits a {@code skipped} event to the selected subscription. Other events are returned unchanged. */
-    MessageEvent narrow(MessageEvent event, SourceNames names) {
+    MessageEvent narrow(MessageEvent event, SourceNameResolver names) {
         return subscription != null && event.source() instanceof InTopic in
                 ? event.narrowedTo(each -> names.isNamed(in, each, subscription))
                 : event;

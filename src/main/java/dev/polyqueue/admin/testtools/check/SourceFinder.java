@@ -6,8 +6,8 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
-import dev.polyqueue.admin.testtools.history.SourceNames;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.admin.testtools.history.SourceNameResolver;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
@@ -37,10 +37,15 @@ final class SourceFinder {
     private final QueueService queues;
     private final TopicService topics;
     private final MessageService messages;
-    private final SourceNames names;
+    private final SourceNameResolver names;
     private final Set<String> defaultAccounts;
 
-    SourceFinder(QueueService queues, TopicService topics, MessageService messages, SourceNames names, ApiNames apis) {
+    SourceFinder(
+            QueueService queues,
+            TopicService topics,
+            MessageService messages,
+            SourceNameResolver names,
+            ApiRegistry apis) {
         this.queues = queues;
         this.topics = topics;
         this.messages = messages;

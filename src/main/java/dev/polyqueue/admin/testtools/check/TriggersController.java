@@ -6,7 +6,7 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
-import dev.polyqueue.admin.testtools.trigger.AttachedTriggers;
+import dev.polyqueue.admin.testtools.trigger.AttachedTriggerRegistry;
 import dev.polyqueue.admin.testtools.trigger.TriggerRequest;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.engine.queue.Provider;
@@ -41,10 +41,10 @@ import org.springframework.web.bind.annotation.RestController;
 class TriggersController {
 
     private final SourceFinder finder;
-    private final AttachedTriggers triggers;
+    private final AttachedTriggerRegistry triggers;
     private final DatabaseBulkhead database;
 
-    TriggersController(SourceFinder finder, AttachedTriggers triggers, DatabaseBulkhead database) {
+    TriggersController(SourceFinder finder, AttachedTriggerRegistry triggers, DatabaseBulkhead database) {
         this.finder = finder;
         this.triggers = triggers;
         this.database = database;

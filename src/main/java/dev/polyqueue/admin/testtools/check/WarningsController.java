@@ -3,7 +3,7 @@ package dev.polyqueue.admin.testtools.check;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,16 +18,20 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE + "/warnings")
 class WarningsController {
 
-    private final AccountWarnings warnings;
-    private final UnmatchedMessages unmatched;
-    private final IdleWarnings idle;
-    private final MessageTexts texts;
+    private final AccountWarningLog warnings;
+    private final UnmatchedMessageFinder unmatchedFinder;
+    private final IdleWarningTracker idle;
+    private final MessageDescriber describer;
 
-    WarningsController(AccountWarnings warnings, UnmatchedMessages unmatched, IdleWarnings idle, MessageTexts texts) {
+    WarningsController(
+            AccountWarningLog warnings,
+            UnmatchedMessageFinder unmatchedFinder,
+            IdleWarningTracker idle,
+            MessageDescriber describer) {
         this.warnings = warnings;
-        this.unmatched = unmatched;
+        this.unmatchedFinder = unmatchedFinder;
         this.idle = idle;
-        this.texts = texts;
+        this.describer = describer;
     }
 
     /** @param warnings one line of text for each */
@@ -44,9 +48,9 @@ class WarningsController {
     WarningList listWarnings(TestAccounts accounts) {
         // Not stored, because what the test does later may change them
         Stream<String> current = Stream.concat(
-                        unmatched.examples(accounts.names()).stream().map(texts::unmatched),
+                        unmatchedFinder.examples(accounts.names()).stream().map(describer::unmatched),
                         idle.of(accounts.names()).stream())
-                .map(AccountWarnings::line);
+                .map(AccountWarningLog::line);
         return new WarningList(
                 Stream.concat(current, warnings.of(accounts.names()).stream()).toList());
     }

@@ -6,7 +6,7 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.admin.testtools.journal.RequestView;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
@@ -31,10 +31,10 @@ final class WrongAccountDetector {
             "Give the application the credentials of the test, or let the test use the default account.";
 
     private final RequestJournal journal;
-    private final MappedQueues mapped;
+    private final MappingInspector mappingInspector;
     private final QueueService queues;
     private final TopicService topics;
-    private final ApiNames apis;
+    private final ApiRegistry apis;
     private final History history;
     private final Set<String> defaultAccounts;
 
@@ -43,14 +43,14 @@ final class WrongAccountDetector {
 
     WrongAccountDetector(
             RequestJournal journal,
-            MappedQueues mapped,
+            MappingInspector mappingInspector,
             QueueService queues,
             TopicService topics,
-            ApiNames apis,
+            ApiRegistry apis,
             History history,
             PolyqueueSettings settings) {
         this.journal = journal;
-        this.mapped = mapped;
+        this.mappingInspector = mappingInspector;
         this.queues = queues;
         this.topics = topics;
         this.apis = apis;
@@ -61,7 +61,7 @@ final class WrongAccountDetector {
 
     /**
      * Fails a check that nothing happened if the application uses another account, where the check would pass
-     * vacuously. {@link Reports} adds the explanation.
+     * vacuously. {@link ReportGenerator} adds the explanation.
      *
      * @param finding the check's claim, such as "there is no sent event in orders"
      */
@@ -76,7 +76,7 @@ final class WrongAccountDetector {
      * database.
      */
     Optional<String> evidence(Set<String> accounts) {
-        if (journal.hasReceived(accounts) || !mapped.in(accounts).isEmpty()) {
+        if (journal.hasReceived(accounts) || !mappingInspector.in(accounts).isEmpty()) {
             return Optional.empty();
         }
         Optional<String> other = defaultAccountInUse(accounts);
@@ -101,7 +101,7 @@ final class WrongAccountDetector {
 
     /** This is no evidence, because a producer may rightly send nothing. */
     private Optional<String> neverUsed(Set<String> accounts) {
-        return journal.isUsed(accounts) || !mapped.in(accounts).isEmpty()
+        return journal.isUsed(accounts) || !mappingInspector.in(accounts).isEmpty()
                 ? Optional.empty()
                 : Optional.of("No client has ever used " + FailureTexts.accounts(accounts)
                         + ". The application may not have started, or may have another endpoint or other credentials.");

@@ -1,10 +1,10 @@
 package dev.polyqueue.admin.testtools.fault;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.message.DeliveryStore;
-import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.message.ReceiverRegistry;
+import dev.polyqueue.engine.time.ClockRegistry;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -18,15 +18,15 @@ import org.springframework.util.function.SingletonSupplier;
 class FaultConfiguration {
 
     @Bean
-    Faults faults(ObjectProvider<ApiNames> apis, ObjectProvider<Receivers> receivers) {
-        return new Faults(
+    FaultRegistry faultRegistry(ObjectProvider<ApiRegistry> apis, ObjectProvider<ReceiverRegistry> receivers) {
+        return new FaultRegistry(
                 SingletonSupplier.of(apis::getObject),
                 () -> receivers.getObject().endAbandonedWaits());
     }
 
     @Bean
-    Duplicates duplicates(Clocks clocks) {
-        return new Duplicates(clocks);
+    DuplicateStore duplicateStore(ClockRegistry clocks) {
+        return new DuplicateStore(clocks);
     }
 
     /** Wraps the engine's message store. */
@@ -34,10 +34,10 @@ class FaultConfiguration {
     @Primary
     DeliveryStore faultyDeliveryStore(
             @Qualifier("databaseMessageStore") DeliveryStore store,
-            Faults faults,
-            Duplicates duplicates,
-            Clocks clocks,
-            ObjectProvider<Receivers> receivers) {
+            FaultRegistry faults,
+            DuplicateStore duplicates,
+            ClockRegistry clocks,
+            ObjectProvider<ReceiverRegistry> receivers) {
         return new FaultyDeliveryStore(store, faults, duplicates, clocks, receivers::getObject);
     }
 }

@@ -7,7 +7,7 @@ import dev.polyqueue.admin.testtools.KnownNames;
 import dev.polyqueue.admin.testtools.Redaction;
 import dev.polyqueue.admin.testtools.fault.Fault.Effect;
 import dev.polyqueue.api.ActionCatalog;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -132,7 +132,7 @@ public record FaultRequest(
      * @param addedAfter the number of the latest request or event
      * @throws InvalidRequestException if a value is invalid or the fields contradict each other
      */
-    public Fault toFault(Set<String> accounts, ApiNames apis, long addedAfter) {
+    public Fault toFault(Set<String> accounts, ApiRegistry apis, long addedAfter) {
         Effect effect = effect();
         checkCount();
         checkError();

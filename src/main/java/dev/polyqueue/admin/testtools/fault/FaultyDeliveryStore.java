@@ -9,12 +9,12 @@ import dev.polyqueue.engine.message.DeliveryStore;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -37,15 +37,19 @@ final class FaultyDeliveryStore implements DeliveryStore {
     static final Consumer<List<Settled>> UNREPORTED = settled -> {};
 
     private final DeliveryStore store;
-    private final Faults faults;
-    private final Duplicates duplicates;
+    private final FaultRegistry faults;
+    private final DuplicateStore duplicates;
     private final LateMessages late;
-    private final Clocks clocks;
-    private final Supplier<Receivers> receivers;
+    private final ClockRegistry clocks;
+    private final Supplier<ReceiverRegistry> receivers;
 
     /** @param receivers resolved lazily, because the receivers depend on this store */
     FaultyDeliveryStore(
-            DeliveryStore store, Faults faults, Duplicates duplicates, Clocks clocks, Supplier<Receivers> receivers) {
+            DeliveryStore store,
+            FaultRegistry faults,
+            DuplicateStore duplicates,
+            ClockRegistry clocks,
+            Supplier<ReceiverRegistry> receivers) {
         this.store = store;
         this.faults = faults;
         this.duplicates = duplicates;

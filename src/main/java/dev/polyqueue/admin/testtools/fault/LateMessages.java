@@ -54,7 +54,7 @@ final class LateMessages {
     }
 
     private final DeliveryStore store;
-    private final Faults faults;
+    private final FaultRegistry faults;
     private final Wakeup wakeup;
     private final List<Late> late = new CopyOnWriteArrayList<>();
 
@@ -64,7 +64,7 @@ final class LateMessages {
         void wake(ClaimRequest request, Duration delay);
     }
 
-    LateMessages(DeliveryStore store, Faults faults, Wakeup wakeup) {
+    LateMessages(DeliveryStore store, FaultRegistry faults, Wakeup wakeup) {
         this.store = store;
         this.faults = faults;
         this.wakeup = wakeup;

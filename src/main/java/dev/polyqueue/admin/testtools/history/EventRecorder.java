@@ -24,7 +24,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListener;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushObserver;
@@ -50,7 +50,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     private static final int MAX_QUOTED_FILTERS = 300;
 
     private final History history;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     /** The queues used since the server started, by ID. */
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
@@ -61,7 +61,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
             .<Receipt, String>build()
             .asMap();
 
-    EventRecorder(History history, Clocks clocks) {
+    EventRecorder(History history, ClockRegistry clocks) {
         this.history = history;
         this.clocks = clocks;
     }
@@ -250,7 +250,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                         .toList());
     }
 
-    /** Logs the skipped subscriptions without a reason; {@link SourceNames#reason} works that out on demand. */
+    /** Logs the skipped subscriptions without a reason; {@link SourceNameResolver#reason} works that out on demand. */
     @Override
     public void published(Topic topic, Publication publication, List<Subscription> subscriptions) {
         long time = publication.publishedAt();

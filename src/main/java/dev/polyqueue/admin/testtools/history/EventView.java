@@ -80,7 +80,7 @@ public record EventView(
         @Nullable Integer attempt,
         @Nullable String reason) {
 
-    public static EventView of(MessageEvent event, SourceNames names) {
+    public static EventView of(MessageEvent event, SourceNameResolver names) {
         TracedMessage message = event.asDelivered().message();
         EventSource source = event.source();
         boolean inTopic = source instanceof InTopic;
@@ -107,7 +107,7 @@ public record EventView(
                 subscription == null ? null : subscription.name(),
                 subscription == null ? null : names.name((InTopic) source, subscription),
                 subscription != null
-                        ? SourceNames.endpoint(subscription)
+                        ? SourceNameResolver.endpoint(subscription)
                         : source instanceof ToPhone to ? to.phoneNumber() : null,
                 names.messageId(event),
                 message.messageGroup(),

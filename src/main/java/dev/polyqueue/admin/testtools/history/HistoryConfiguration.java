@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.message.ReceiverRegistry;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
@@ -19,12 +19,12 @@ class HistoryConfiguration {
     }
 
     @Bean
-    EventRecorder eventRecorder(History history, Clocks clocks) {
+    EventRecorder eventRecorder(History history, ClockRegistry clocks) {
         return new EventRecorder(history, clocks);
     }
 
     @Bean
-    PollHistory pollHistory(ObjectProvider<Receivers> receivers) {
+    PollHistory pollHistory(ObjectProvider<ReceiverRegistry> receivers) {
         return new PollHistory(receivers::getObject);
     }
 }

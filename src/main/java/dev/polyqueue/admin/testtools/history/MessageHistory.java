@@ -24,9 +24,9 @@ import org.springframework.stereotype.Component;
 public final class MessageHistory {
 
     private final History history;
-    private final SourceNames names;
+    private final SourceNameResolver names;
 
-    MessageHistory(History history, SourceNames names) {
+    MessageHistory(History history, SourceNameResolver names) {
         this.history = history;
         this.names = names;
     }

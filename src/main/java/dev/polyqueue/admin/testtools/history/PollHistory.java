@@ -5,7 +5,7 @@ import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import java.util.Collections;
@@ -31,10 +31,10 @@ public final class PollHistory implements MessageObserver, AccountState {
 
     private final Set<Group> sinceReset = boundedSet();
     private final Set<Group> everByClients = boundedSet();
-    private final Supplier<Receivers> receivers;
+    private final Supplier<ReceiverRegistry> receivers;
 
     /** @param receivers not called before the first reset */
-    PollHistory(Supplier<Receivers> receivers) {
+    PollHistory(Supplier<ReceiverRegistry> receivers) {
         this.receivers = receivers;
     }
 

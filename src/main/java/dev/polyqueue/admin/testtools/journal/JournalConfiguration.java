@@ -1,10 +1,10 @@
 package dev.polyqueue.admin.testtools.journal;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
-import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.admin.testtools.history.History;
-import dev.polyqueue.api.ApiNames;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.api.ApiRegistry;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
@@ -18,7 +18,11 @@ class JournalConfiguration {
 
     @Bean
     RequestJournal requestJournal(
-            History history, Faults faults, Clocks clocks, ObjectProvider<ApiNames> apis, PolyqueueSettings settings) {
+            History history,
+            FaultRegistry faults,
+            ClockRegistry clocks,
+            ObjectProvider<ApiRegistry> apis,
+            PolyqueueSettings settings) {
         return new RequestJournal(
                 history, faults, clocks, SingletonSupplier.of(apis::getObject), settings.journalBytes());
     }

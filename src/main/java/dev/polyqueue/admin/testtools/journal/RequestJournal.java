@@ -4,16 +4,16 @@ import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.Redaction;
 import dev.polyqueue.admin.testtools.fault.Fault;
-import dev.polyqueue.admin.testtools.fault.Faults;
+import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestView.Outcome;
-import dev.polyqueue.api.ApiNames;
+import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiError;
 import dev.polyqueue.api.dispatch.CallEntries;
 import dev.polyqueue.api.dispatch.CallListener;
 import dev.polyqueue.engine.testtools.ServerState;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,16 +50,17 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
             String account, String owner, @Nullable String queue) {}
 
     private final History history;
-    private final Faults faults;
-    private final Clocks clocks;
-    private final Supplier<ApiNames> apis;
+    private final FaultRegistry faults;
+    private final ClockRegistry clocks;
+    private final Supplier<ApiRegistry> apis;
     private final RequestLog log;
 
     /** Bounded by the server's connection limit. */
     private final Map<ApiCall, Poll> polls = new HashMap<>();
 
     /** @param apis not called before the first request */
-    RequestJournal(History history, Faults faults, Clocks clocks, Supplier<ApiNames> apis, long maxBytes) {
+    RequestJournal(
+            History history, FaultRegistry faults, ClockRegistry clocks, Supplier<ApiRegistry> apis, long maxBytes) {
         this.history = history;
         this.faults = faults;
         this.clocks = clocks;

@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -26,7 +26,7 @@ public final class SignatureVerifier {
     private static final String TARGET = "x-amz-target";
 
     private final String service;
-    private final Keys<SigningSecret> keys;
+    private final KeyRing<SigningSecret> keys;
     private final InstantSource clock;
     private final Function<ApiRequest, String> publicUrl;
 
@@ -36,7 +36,7 @@ public final class SignatureVerifier {
      *     that URL, but a proxy may change the request's host and path
      */
     public SignatureVerifier(
-            String service, Keys<SigningSecret> keys, InstantSource clock, Function<ApiRequest, String> publicUrl) {
+            String service, KeyRing<SigningSecret> keys, InstantSource clock, Function<ApiRequest, String> publicUrl) {
         this.service = service;
         this.keys = keys;
         this.clock = clock;

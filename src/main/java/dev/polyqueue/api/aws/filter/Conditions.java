@@ -32,7 +32,7 @@ final class Conditions {
 
     private final JsonNode array;
     private final boolean acceptsAbsence;
-    private final Predicate<Value> accepts;
+    private final Predicate<JsonScalar> accepts;
 
     /** @throws InvalidPatternException if a condition is malformed */
     Conditions(JsonNode array, Dialect dialect) {
@@ -61,7 +61,7 @@ final class Conditions {
         }
     }
 
-    boolean accepts(Value value) {
+    boolean accepts(JsonScalar value) {
         return accepts.test(value);
     }
 
@@ -130,8 +130,8 @@ final class Conditions {
         return array.toString();
     }
 
-    private static Predicate<Value> anyOf(List<JsonNode> conditions, Dialect dialect) {
-        List<Predicate<Value>> tests = new ArrayList<>();
+    private static Predicate<JsonScalar> anyOf(List<JsonNode> conditions, Dialect dialect) {
+        List<Predicate<JsonScalar>> tests = new ArrayList<>();
         Set<String> strings = new HashSet<>();
         Set<String> otherValues = new HashSet<>();
         for (JsonNode condition : conditions) {
@@ -141,7 +141,7 @@ final class Conditions {
                 strings.add(condition.stringValue());
             } else {
                 String text = condition.toString();
-                otherValues.add(condition.isNumber() ? Value.ofNumber(text).canonical() : text);
+                otherValues.add(condition.isNumber() ? JsonScalar.ofNumber(text).canonical() : text);
             }
         }
         if (!strings.isEmpty()) {
@@ -153,9 +153,9 @@ final class Conditions {
         return any(tests);
     }
 
-    private static Predicate<Value> any(List<Predicate<Value>> tests) {
+    private static Predicate<JsonScalar> any(List<Predicate<JsonScalar>> tests) {
         return value -> {
-            for (Predicate<Value> test : tests) {
+            for (Predicate<JsonScalar> test : tests) {
                 if (test.test(value)) {
                     return true;
                 }
@@ -165,7 +165,7 @@ final class Conditions {
     }
 
     /** @param condition an object with one member, whose syntax is right */
-    private static Predicate<Value> operator(JsonNode condition, Dialect dialect) {
+    private static Predicate<JsonScalar> operator(JsonNode condition, Dialect dialect) {
         Map.Entry<String, JsonNode> operator = condition.properties().iterator().next();
         JsonNode operand = operator.getValue();
         return switch (operator.getKey()) {
@@ -187,7 +187,7 @@ final class Conditions {
         return operand.isArray() ? operand.valueStream().toList() : List.of(operand);
     }
 
-    private static Predicate<Value> forStrings(Predicate<String> test) {
+    private static Predicate<JsonScalar> forStrings(Predicate<String> test) {
         return value -> value.isString() && test.test(value.text());
     }
 
@@ -209,7 +209,7 @@ final class Conditions {
     private static DoublePredicate range(JsonNode terms) {
         DoublePredicate range = number -> true;
         for (int i = 0; i < terms.size(); i += 2) {
-            double bound = Value.ofNumber(terms.path(i + 1).toString()).number();
+            double bound = JsonScalar.ofNumber(terms.path(i + 1).toString()).number();
             DoublePredicate comparison = switch (terms.path(i).stringValue()) {
                 case "<" -> number -> number < bound;
                 case "<=" -> number -> number <= bound;

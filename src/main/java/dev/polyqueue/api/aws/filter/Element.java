@@ -51,12 +51,12 @@ public final class Element {
     }
 
     public static Element ofString(String value) {
-        return ofValue(Value.ofString(value));
+        return ofValue(JsonScalar.ofString(value));
     }
 
     /** @param value as in JSON */
     public static Element ofNumber(String value) {
-        return ofValue(Value.ofNumber(value));
+        return ofValue(JsonScalar.ofNumber(value));
     }
 
     public static Element ofMembers(Map<String, Element> members) {
@@ -100,7 +100,7 @@ public final class Element {
         }
     }
 
-    private static Element ofValue(Value value) {
+    private static Element ofValue(JsonScalar value) {
         return new Element((visitor, deadline) -> visitor.value(value), List.of());
     }
 
@@ -179,11 +179,11 @@ public final class Element {
         return visitor;
     }
 
-    private static Value value(JsonParser parser) {
+    private static JsonScalar value(JsonParser parser) {
         return switch (parser.currentToken()) {
-            case VALUE_STRING -> Value.ofString(parser.getString());
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Value.ofNumber(parser.getString());
-            default -> Value.ofKeyword(parser.getString());
+            case VALUE_STRING -> JsonScalar.ofString(parser.getString());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> JsonScalar.ofNumber(parser.getString());
+            default -> JsonScalar.ofKeyword(parser.getString());
         };
     }
 }

@@ -71,7 +71,7 @@ final class Mismatch {
                 : hint;
     }
 
-    private void add(Value value) {
+    private void add(JsonScalar value) {
         accepted = accepted || conditions.accepts(value);
         onlyStrings &= value.isString();
         onlyNumbers &= !value.isString() && NumberUtils.isParsable(value.text());
@@ -91,7 +91,7 @@ final class Mismatch {
         }
 
         @Override
-        public void value(Value value) {
+        public void value(JsonScalar value) {
             if (taken == steps.size()) {
                 add(value);
             }

@@ -40,7 +40,7 @@ final class PathMatcher implements Visitor {
     }
 
     @Override
-    public void value(Value value) {
+    public void value(JsonScalar value) {
         if (accepted == null) {
             accepted = new BitSet(0);
         }

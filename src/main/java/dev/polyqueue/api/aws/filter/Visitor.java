@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 interface Visitor {
 
-    void value(Value value);
+    void value(JsonScalar value);
 
     /**
      * The visitor for a member; null to skip it.

@@ -23,8 +23,8 @@ public record LambdaSettings(@Nullable String endpoint) {
         if (endpoint != null && endpoint.isEmpty()) {
             endpoint = null;
         }
-        if (endpoint != null && !Endpoints.isValid(endpoint)) {
-            throw new InvalidSettingException("polyqueue.lambda.endpoint must " + Endpoints.RULE + ", but is \""
+        if (endpoint != null && !EndpointResolver.isValid(endpoint)) {
+            throw new InvalidSettingException("polyqueue.lambda.endpoint must " + EndpointResolver.RULE + ", but is \""
                     + HttpAddress.withoutPassword(endpoint) + "\"");
         }
     }

@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.account;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.account.AccountAttributesService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.Map;
 import org.springframework.stereotype.Service;
 
@@ -15,9 +15,9 @@ class MnsAccountService {
     private static final String TRACE_ENABLED = "TraceEnabled";
 
     private final AccountAttributesService accounts;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    MnsAccountService(AccountAttributesService accounts, Clocks clocks) {
+    MnsAccountService(AccountAttributesService accounts, ClockRegistry clocks) {
         this.accounts = accounts;
         this.clocks = clocks;
     }

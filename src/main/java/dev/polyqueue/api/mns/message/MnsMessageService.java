@@ -44,7 +44,7 @@ public class MnsMessageService {
     private final QueueService queues;
     private final MessageService messages;
     private final MessageQueryService queries;
-    private final Receipts receipts;
+    private final MnsReceiptProcessor receiptProcessor;
     private final RequestReader requests;
     private final boolean batchSendHandles;
 
@@ -52,13 +52,13 @@ public class MnsMessageService {
             QueueService queues,
             MessageService messages,
             MessageQueryService queries,
-            Receipts receipts,
+            MnsReceiptProcessor receiptProcessor,
             RequestReader requests,
             MnsSettings settings) {
         this.queues = queues;
         this.messages = messages;
         this.queries = queries;
-        this.receipts = receipts;
+        this.receiptProcessor = receiptProcessor;
         this.requests = requests;
         this.batchSendHandles = settings.batchSendHandles();
     }
@@ -134,7 +134,7 @@ public class MnsMessageService {
     }
 
     private @Nullable String handleIfDelayed(Queue queue, NewMessage message, SentMessage sent) {
-        return message.delayMillis() == 0 ? null : receipts.handle(Receipt.ofDelayed(queue, message, sent));
+        return message.delayMillis() == 0 ? null : receiptProcessor.handle(Receipt.ofDelayed(queue, message, sent));
     }
 
     /**
@@ -161,7 +161,7 @@ public class MnsMessageService {
             }
             caller.ifUndelivered(responseBytes(deliveries), () -> makeVisibleAgain(queue, deliveries));
             return deliveries.stream()
-                    .map(delivery -> ReceivedMessage.of(delivery, receipts.handle(delivery.receipt())))
+                    .map(delivery -> ReceivedMessage.of(delivery, receiptProcessor.handle(delivery.receipt())))
                     .toList();
         });
     }
@@ -193,22 +193,24 @@ public class MnsMessageService {
 
     public CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(
             Queue queue, String handle, Duration timeout) {
-        VisibilityChange change = new VisibilityChange(receipts.read(queue, handle), timeout.toMillis());
-        return receipts.changeVisibility(queue, List.of(change)).thenApply(settled -> {
+        VisibilityChange change = new VisibilityChange(receiptProcessor.read(queue, handle), timeout.toMillis());
+        return receiptProcessor.changeVisibility(queue, List.of(change)).thenApply(settled -> {
             Receipt receipt = settled.get(0).receipt();
             if (receipt == null) {
                 throw MnsErrors.noMessage();
             }
-            return new ChangeMessageVisibilityResponse(receipts.handle(receipt), receipt.visibleAt());
+            return new ChangeMessageVisibilityResponse(receiptProcessor.handle(receipt), receipt.visibleAt());
         });
     }
 
     public CompletableFuture<Void> delete(Queue queue, String handle) {
-        return receipts.delete(queue, List.of(receipts.read(queue, handle))).thenAccept(settled -> {
-            if (settled.get(0).outcome() != Outcome.DONE) {
-                throw MnsErrors.noMessage();
-            }
-        });
+        return receiptProcessor
+                .delete(queue, List.of(receiptProcessor.read(queue, handle)))
+                .thenAccept(settled -> {
+                    if (settled.get(0).outcome() != Outcome.DONE) {
+                        throw MnsErrors.noMessage();
+                    }
+                });
     }
 
     /** Deletes the messages that can be deleted, and lists the others. A handle is valid only once in a batch. */
@@ -220,9 +222,9 @@ public class MnsMessageService {
             if (!seen.add(handle)) {
                 throw MnsErrors.noMessage();
             }
-            return receipts.read(queue, handle);
+            return receiptProcessor.read(queue, handle);
         });
-        return receipts.delete(queue, BatchEntry.accepted(entries)).thenApply(settled -> {
+        return receiptProcessor.delete(queue, BatchEntry.accepted(entries)).thenApply(settled -> {
             Iterator<Settled> next = settled.iterator();
             List<BatchDeleteError> errors = new ArrayList<>();
             List<MnsException> refusals = new ArrayList<>();

@@ -5,7 +5,7 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Set;
@@ -22,10 +22,10 @@ class MnsAuthenticator implements ApiAuthenticator<MnsCall> {
 
     private static final Set<String> STORING_ACTIONS = Set.of("SendMessage", "BatchSendMessage", "PublishMessage");
 
-    private final Keys<String> keys;
+    private final KeyRing<String> keys;
     private final Signatures signatures;
 
-    MnsAuthenticator(@Qualifier(MnsKeys.BEAN) Keys<String> keys, InstantSource wallClock, MnsSettings settings) {
+    MnsAuthenticator(@Qualifier(MnsKeys.BEAN) KeyRing<String> keys, InstantSource wallClock, MnsSettings settings) {
         this.keys = keys;
         this.signatures = new Signatures(keys, wallClock, settings.clockSkewCheck());
     }
@@ -36,7 +36,7 @@ class MnsAuthenticator implements ApiAuthenticator<MnsCall> {
     }
 
     @Override
-    public Keys<?> keys() {
+    public KeyRing<?> keys() {
         return keys;
     }
 

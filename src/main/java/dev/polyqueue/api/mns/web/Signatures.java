@@ -5,19 +5,19 @@ import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.time.Duration;
 import java.time.InstantSource;
 
 /** Checks signatures in the order of contract section 1.7. */
 final class Signatures {
 
-    private final Keys<String> keys;
+    private final KeyRing<String> keys;
     private final InstantSource clock;
     private final boolean clockSkewCheck;
 
     /** @param clockSkewCheck whether to refuse requests whose date is more than 15 minutes off */
-    Signatures(Keys<String> keys, InstantSource clock, boolean clockSkewCheck) {
+    Signatures(KeyRing<String> keys, InstantSource clock, boolean clockSkewCheck) {
         this.keys = keys;
         this.clock = clock;
         this.clockSkewCheck = clockSkewCheck;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.oci.auth;
 
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -30,10 +30,10 @@ public final class SignatureVerifier {
     private static final List<String> ALWAYS_SIGNED = List.of(REQUEST_TARGET, "host");
     private static final List<String> SIGNED_WITH_A_BODY = List.of("content-length", "content-type", DIGEST);
 
-    private final Keys<PublicKey> keys;
+    private final KeyRing<PublicKey> keys;
     private final InstantSource clock;
 
-    public SignatureVerifier(Keys<PublicKey> keys, InstantSource clock) {
+    public SignatureVerifier(KeyRing<PublicKey> keys, InstantSource clock) {
         this.keys = keys;
         this.clock = clock;
     }

@@ -22,7 +22,7 @@ import dev.polyqueue.api.oci.workrequest.RetryToken;
 import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.List;
 import java.util.Objects;
@@ -43,14 +43,14 @@ public class ConsumerGroupService {
     private final OciQueueDirectory directory;
     private final OciResourceService resources;
     private final OciWorkRequestService workRequests;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     ConsumerGroupService(
             QueueService queues,
             OciQueueDirectory directory,
             OciResourceService resources,
             OciWorkRequestService workRequests,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.queues = queues;
         this.directory = directory;
         this.resources = resources;

@@ -12,13 +12,13 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
-import dev.polyqueue.engine.message.ReceiptHandles;
+import dev.polyqueue.engine.message.ReceiptHandleCodec;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,19 +41,19 @@ class OciMessageService {
 
     private final OciQueueDirectory directory;
     private final MessageService messages;
-    private final ReceiptHandles receipts;
+    private final ReceiptHandleCodec handleCodec;
     private final OciMetrics metrics;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     OciMessageService(
             OciQueueDirectory directory,
             MessageService messages,
-            ReceiptHandles receipts,
+            ReceiptHandleCodec handleCodec,
             OciMetrics metrics,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.directory = directory;
         this.messages = messages;
-        this.receipts = receipts;
+        this.handleCodec = handleCodec;
         this.metrics = metrics;
         this.clocks = clocks;
     }
@@ -91,7 +91,7 @@ class OciMessageService {
             }
             metrics.countGet(source.queue(), deliveries.size());
             return new GetMessages(deliveries.stream()
-                    .map(delivery -> GetMessage.of(source.queue(), delivery, receipts.encode(delivery.receipt())))
+                    .map(delivery -> GetMessage.of(source.queue(), delivery, handleCodec.encode(delivery.receipt())))
                     .toList());
         });
     }
@@ -192,7 +192,8 @@ class OciMessageService {
 
     /** @throws OciException if the receipt was not issued by this consumer group of this queue */
     private Receipt decode(OciConsumerGroup source, String text) {
-        return receipts.decode(text)
+        return handleCodec
+                .decode(text)
                 .filter(receipt -> receipt.queueId() == source.engineQueue().id()
                         && receipt.consumerGroupId()
                                 == source.engineConsumerGroup().id())

@@ -16,8 +16,8 @@ import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.Comparator;
@@ -33,16 +33,16 @@ class OciProvisioner {
     private final OciQueueDirectory directory;
     private final OciResourceService resources;
     private final OciWorkRequestService workRequests;
-    private final Transactions transactions;
-    private final Clocks clocks;
+    private final TransactionRunner transactions;
+    private final ClockRegistry clocks;
 
     OciProvisioner(
             QueueService queues,
             OciQueueDirectory directory,
             OciResourceService resources,
             OciWorkRequestService workRequests,
-            Transactions transactions,
-            Clocks clocks) {
+            TransactionRunner transactions,
+            ClockRegistry clocks) {
         this.queues = queues;
         this.directory = directory;
         this.resources = resources;

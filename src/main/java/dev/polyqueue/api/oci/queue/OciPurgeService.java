@@ -15,7 +15,7 @@ import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ class OciPurgeService {
     private final OciQueueDirectory directory;
     private final OciResourceService resources;
     private final OciWorkRequestService workRequests;
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
 
     OciPurgeService(
             QueueService queues,
@@ -43,7 +43,7 @@ class OciPurgeService {
             OciQueueDirectory directory,
             OciResourceService resources,
             OciWorkRequestService workRequests,
-            Transactions transactions) {
+            TransactionRunner transactions) {
         this.queues = queues;
         this.messages = messages;
         this.directory = directory;

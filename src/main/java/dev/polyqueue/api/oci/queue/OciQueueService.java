@@ -22,7 +22,7 @@ import dev.polyqueue.api.oci.workrequest.Work;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ public class OciQueueService {
     private final OciQueueDirectory directory;
     private final OciResourceService resources;
     private final OciWorkRequestService workRequests;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final String region;
 
     OciQueueService(
@@ -52,7 +52,7 @@ public class OciQueueService {
             OciQueueDirectory directory,
             OciResourceService resources,
             OciWorkRequestService workRequests,
-            Clocks clocks,
+            ClockRegistry clocks,
             OciSettings settings) {
         this.queues = queues;
         this.directory = directory;

@@ -6,7 +6,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.testtools.PendingWork;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -16,9 +16,9 @@ import org.springframework.stereotype.Component;
 class OciPendingWork implements PendingWork {
 
     private final QueueService queues;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    OciPendingWork(QueueService queues, Clocks clocks) {
+    OciPendingWork(QueueService queues, ClockRegistry clocks) {
         this.queues = queues;
         this.clocks = clocks;
     }

@@ -9,7 +9,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,15 +31,15 @@ public class OciQueueDirectory {
 
     private final QueueService queues;
     private final OciResourceService resources;
-    private final DeletedResources deleted;
-    private final Clocks clocks;
+    private final DeletedResourceFinder deleted;
+    private final ClockRegistry clocks;
     private final String region;
 
     OciQueueDirectory(
             QueueService queues,
             OciResourceService resources,
-            DeletedResources deleted,
-            Clocks clocks,
+            DeletedResourceFinder deleted,
+            ClockRegistry clocks,
             OciSettings settings) {
         this.queues = queues;
         this.resources = resources;

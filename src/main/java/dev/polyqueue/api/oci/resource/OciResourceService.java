@@ -20,9 +20,9 @@ public class OciResourceService {
 
     private final QueueService queues;
     private final OciWorkRequestService workRequests;
-    private final DeletedResources deleted;
+    private final DeletedResourceFinder deleted;
 
-    OciResourceService(QueueService queues, OciWorkRequestService workRequests, DeletedResources deleted) {
+    OciResourceService(QueueService queues, OciWorkRequestService workRequests, DeletedResourceFinder deleted) {
         this.queues = queues;
         this.workRequests = workRequests;
         this.deleted = deleted;

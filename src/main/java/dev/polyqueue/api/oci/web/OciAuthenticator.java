@@ -9,7 +9,7 @@ import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.CallerAddress;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.security.PublicKey;
 import java.time.InstantSource;
 import java.util.Map;
@@ -25,10 +25,10 @@ class OciAuthenticator implements ApiAuthenticator<OciCall> {
     private static final Map<String, String> SINGLE_ACTION_OF_BATCH =
             Map.of("DeleteMessages", "DeleteMessage", "UpdateMessages", "UpdateMessage");
 
-    private final Keys<PublicKey> keys;
+    private final KeyRing<PublicKey> keys;
     private final SignatureVerifier verifier;
 
-    OciAuthenticator(@Qualifier(OciKeys.BEAN) Keys<PublicKey> keys, InstantSource wallClock) {
+    OciAuthenticator(@Qualifier(OciKeys.BEAN) KeyRing<PublicKey> keys, InstantSource wallClock) {
         this.keys = keys;
         this.verifier = new SignatureVerifier(keys, wallClock);
     }
@@ -39,7 +39,7 @@ class OciAuthenticator implements ApiAuthenticator<OciCall> {
     }
 
     @Override
-    public Keys<?> keys() {
+    public KeyRing<?> keys() {
         return keys;
     }
 

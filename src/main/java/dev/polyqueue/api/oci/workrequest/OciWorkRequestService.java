@@ -7,7 +7,7 @@ import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.paging.Page;
 import dev.polyqueue.api.oci.paging.PageToken;
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.workrequest.WorkRequest;
 import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing;
@@ -39,10 +39,10 @@ public class OciWorkRequestService {
     private static final String LIST = "work requests";
 
     private final WorkRequestService store;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final OciSettings settings;
 
-    OciWorkRequestService(WorkRequestService store, Clocks clocks, OciSettings settings) {
+    OciWorkRequestService(WorkRequestService store, ClockRegistry clocks, OciSettings settings) {
         this.store = store;
         this.clocks = clocks;
         this.settings = settings;

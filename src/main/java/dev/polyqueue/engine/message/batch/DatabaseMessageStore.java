@@ -19,13 +19,13 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.deadletter.DueDeadLetterService;
-import dev.polyqueue.engine.message.fifo.ReceiveAttempts;
+import dev.polyqueue.engine.message.fifo.ReceiveAttemptStore;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
-import dev.polyqueue.engine.message.standard.StandardMessages;
+import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.List;
@@ -51,27 +51,27 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final BatchExecutor<MessageJob<?>> writer;
-    private final StandardMessages standard;
+    private final StandardMessageProcessor standard;
     private final MessageQueryService queries;
-    private final ReceiveAttempts attempts;
+    private final ReceiveAttemptStore attempts;
     private final DeliveryRepository deliveries;
     private final DueDeadLetterService dueDeadLetters;
     private final TransactionExecutor longTransactions;
     private final MessageObserver observer;
     private final MemoryBudget memory;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     DatabaseMessageStore(
             BatchExecutor<MessageJob<?>> writer,
-            StandardMessages standard,
+            StandardMessageProcessor standard,
             MessageQueryService queries,
-            ReceiveAttempts attempts,
+            ReceiveAttemptStore attempts,
             DeliveryRepository deliveries,
             DueDeadLetterService dueDeadLetters,
             TransactionExecutor longTransactions,
             MessageObserver observer,
             MemoryBudget memory,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.writer = writer;
         this.standard = standard;
         this.queries = queries;
@@ -101,7 +101,9 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             Supplier<@Nullable ClaimRequest> request,
             Consumer<ClaimResult> onCommit) {
         Supplier<ClaimJob> jobs = () -> new ClaimJob(queue.id(), request, onCommit, observer);
-        return dueDeadLetters.moveDueInto(queue, consumerGroup).thenCompose(moved -> claimWithRetries(jobs, CLAIM_ATTEMPTS));
+        return dueDeadLetters
+                .moveDueInto(queue, consumerGroup)
+                .thenCompose(moved -> claimWithRetries(jobs, CLAIM_ATTEMPTS));
     }
 
     /** Submits a claim, and tries again after a pause if it {@linkplain ClaimResult#isStalled stalled}. */
@@ -113,8 +115,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             }
             return attemptsLeft == 1
                     ? CompletableFuture.failedFuture(new OverloadedException())
-                    : job.future()
-                            .thenComposeAsync(nothing -> claimWithRetries(jobs, attemptsLeft - 1), RETRY_PAUSE);
+                    : job.future().thenComposeAsync(nothing -> claimWithRetries(jobs, attemptsLeft - 1), RETRY_PAUSE);
         });
     }
 

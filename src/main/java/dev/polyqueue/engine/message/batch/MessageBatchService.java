@@ -10,13 +10,12 @@ import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
-import dev.polyqueue.engine.message.deadletter.DeadLetterMover;
-import dev.polyqueue.engine.message.fifo.FifoMessages;
+import dev.polyqueue.engine.message.fifo.FifoMessageProcessor;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks;
-import dev.polyqueue.engine.message.standard.StandardMessages;
+import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.transaction.Batch;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import dev.polyqueue.engine.transaction.DiskSpace;
@@ -41,18 +40,18 @@ class MessageBatchService {
     /** Bounds one statement, because the driver copies its parameters. Only a send to very many queues exceeds this. */
     private static final long MAX_STATEMENT_BYTES = 4 << 20;
 
-    private final StandardMessages standard;
-    private final FifoMessages fifo;
-    private final Clocks clocks;
+    private final StandardMessageProcessor standard;
+    private final FifoMessageProcessor fifo;
+    private final ClockRegistry clocks;
     private final MemoryBudget memory;
     private final DiskSpace disk;
     private final LockTimeout lockTimeout;
     private final CommitOrder commitOrder;
 
     MessageBatchService(
-            StandardMessages standard,
-            FifoMessages fifo,
-            Clocks clocks,
+            StandardMessageProcessor standard,
+            FifoMessageProcessor fifo,
+            ClockRegistry clocks,
             MemoryBudget memory,
             DiskSpace disk,
             LockTimeout lockTimeout,

@@ -6,7 +6,7 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -1,7 +1,5 @@
 package dev.polyqueue.engine.message.deadletter;
 
-import dev.polyqueue.engine.citus.Shards;
-import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.ClaimResult;
 import dev.polyqueue.engine.message.DeadLetterRoute;
 import dev.polyqueue.engine.message.DeadLetterSink;
@@ -14,8 +12,7 @@ import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.MessageObserver.Moved;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.message.deadletter.DeadLetterRepository.NextDue;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository;
 import dev.polyqueue.engine.message.fifo.FifoKey;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
@@ -27,8 +24,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.DeadLetterPolicy;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.transaction.CommitOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,12 +54,12 @@ public class DeadLetterMover implements DeadLetterSink {
     private final DeliveryRepository standard;
     private final FifoDeliveryRepository fifo;
     private final MessageGroupRepository messageGroups;
-    private final UniqueIds ids;
+    private final UniqueIdGenerator ids;
     private final MemoryBudget memory;
     private final CommitOrder commitOrder;
     private final Map<Provider, DeadLetterFormat> formats;
     private final Supplier<MessageObserver> observer;
-    private final Supplier<Receivers> receivers;
+    private final Supplier<ReceiverRegistry> receivers;
 
     /** The observer and the receivers are looked up lazily, because they depend on the writer, which uses this class. */
     DeadLetterMover(
@@ -72,12 +68,12 @@ public class DeadLetterMover implements DeadLetterSink {
             DeliveryRepository standard,
             FifoDeliveryRepository fifo,
             MessageGroupRepository messageGroups,
-            UniqueIds ids,
+            UniqueIdGenerator ids,
             MemoryBudget memory,
             CommitOrder commitOrder,
             List<DeadLetterFormat> formats,
             ObjectProvider<MessageObserver> observer,
-            ObjectProvider<Receivers> receivers) {
+            ObjectProvider<ReceiverRegistry> receivers) {
         this.router = router;
         this.repository = repository;
         this.standard = standard;
@@ -100,8 +96,8 @@ public class DeadLetterMover implements DeadLetterSink {
     int moveDue(DeadLetterRoute route, long now) {
         try (Reservation readable = memory.reserveForClaims()) {
             long maxBytes = route.passesThroughMemory() ? readable.bytes() : Long.MAX_VALUE;
-            List<ExhaustedMessage> due = firstWithin(
-                    maxBytes, repository.lockDue(route, now, ClaimResult.MAX_REMOVALS, maxBytes));
+            List<ExhaustedMessage> due =
+                    firstWithin(maxBytes, repository.lockDue(route, now, ClaimResult.MAX_REMOVALS, maxBytes));
             if (due.isEmpty() || move(route, due, now) != LockResult.LOCKED) {
                 return 0;
             }

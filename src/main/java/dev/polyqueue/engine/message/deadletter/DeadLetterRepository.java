@@ -15,7 +15,7 @@ import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.PackedAttributes;
 import dev.polyqueue.engine.message.fifo.FifoRow;
 import dev.polyqueue.engine.message.standard.DeliveryRow;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.util.List;
 import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -193,8 +193,7 @@ class DeadLetterRepository {
                 .list();
     }
 
-    private List<ExhaustedMessage> lockDueHeads(
-            DeadLetterRoute route, long now, int limit, long maxBytes) {
+    private List<ExhaustedMessage> lockDueHeads(DeadLetterRoute route, long now, int limit, long maxBytes) {
         List<Head> heads = dueOn(route, LOCK_DUE_GROUPS, now)
                 .param("limit", limit)
                 .query((row, n) -> new Head(row.getString("message_group"), row.getLong("first_sequence")))

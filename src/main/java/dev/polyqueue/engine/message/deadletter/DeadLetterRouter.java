@@ -1,6 +1,5 @@
 package dev.polyqueue.engine.message.deadletter;
 
-import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.message.DeadLetterGuard;
 import dev.polyqueue.engine.message.DeadLetterRoute;
@@ -143,7 +142,8 @@ class DeadLetterRouter {
 
     private List<DeadLetterRoute> load(DeadLetterPolicy policy) {
         long changes = queues.changes();
-        List<DeadLetterRoute> routes = loader.withReceiveLimit(policy).stream().flatMap(this::own).toList();
+        List<DeadLetterRoute> routes =
+                loader.withReceiveLimit(policy).stream().flatMap(this::own).toList();
         loaded.put(policy, new Loaded(changes, routes));
         return routes;
     }

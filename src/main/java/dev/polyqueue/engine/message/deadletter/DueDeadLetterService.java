@@ -1,8 +1,7 @@
 package dev.polyqueue.engine.message.deadletter;
 
-import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.message.DeadLetterRoute;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageObserver;
@@ -12,14 +11,15 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.deadletter.DeadLetterRepository.NextDue;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.DeadLetterPolicy;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.time.Alarms;
-import dev.polyqueue.engine.time.Alarms.Alarm;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.AlarmScheduler;
+import dev.polyqueue.engine.time.AlarmScheduler.Alarm;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.time.Duration;
@@ -59,10 +59,10 @@ public class DueDeadLetterService implements MessageObserver {
     private final DeadLetterMover mover;
     private final MessageWriter writer;
     private final TransactionExecutor shortTransactions;
-    private final Shards shards;
+    private final ShardRunner shardRunner;
     private final QueueCache queues;
-    private final Clocks clocks;
-    private final Alarms alarms;
+    private final ClockRegistry clocks;
+    private final AlarmScheduler alarms;
     private final Map<QueueKey, Alarm> alarmsByQueue = new ConcurrentHashMap<>();
 
     /** The queues whose last alarm is still being handled. */
@@ -74,16 +74,16 @@ public class DueDeadLetterService implements MessageObserver {
             DeadLetterMover mover,
             MessageWriter writer,
             TransactionExecutor shortTransactions,
-            Shards shards,
+            ShardRunner shardRunner,
             QueueCache queues,
-            Clocks clocks,
-            Alarms alarms) {
+            ClockRegistry clocks,
+            AlarmScheduler alarms) {
         this.router = router;
         this.repository = repository;
         this.mover = mover;
         this.writer = writer;
         this.shortTransactions = shortTransactions;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
         this.queues = queues;
         this.clocks = clocks;
         this.alarms = alarms;
@@ -112,7 +112,9 @@ public class DueDeadLetterService implements MessageObserver {
 
     private CompletableFuture<Integer> findAndMoveSome(Supplier<List<DeadLetterRoute>> routes, Times dueBy) {
         return shortTransactions
-                .submit(() -> shards.split(routes.get(), route -> route.source().id()).stream()
+                .submit(() -> shardRunner
+                        .split(routes.get(), route -> route.source().id())
+                        .stream()
                         .flatMap(shard -> findDue(shard, dueBy).stream())
                         .toList())
                 .thenCompose(this::moveSome);
@@ -122,8 +124,8 @@ public class DueDeadLetterService implements MessageObserver {
     void poll() {
         POLL_PACING.repeat(() -> {
             Times times = clocks.times();
-            List<DeadLetterRoute> due = shards.poll(
-                            router.timed(), route -> route.source().id(), shard -> findDue(shard, times))
+            List<DeadLetterRoute> due = shardRunner
+                    .poll(router.timed(), route -> route.source().id(), shard -> findDue(shard, times))
                     .values();
             return moveSome(due).join();
         });

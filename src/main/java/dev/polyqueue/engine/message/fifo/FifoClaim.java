@@ -8,7 +8,7 @@ import dev.polyqueue.engine.message.DeadLetterSink;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.ExhaustedMessage;
 import dev.polyqueue.engine.message.LockResult;
-import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.WatermarkCache.Scan;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Head;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;

@@ -11,7 +11,7 @@ import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.DeadLetterTarget;
 import dev.polyqueue.engine.message.LockResult;
 import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.WatermarkCache.Scan;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks.Tail;
 import java.util.Collection;
 import java.util.HashMap;

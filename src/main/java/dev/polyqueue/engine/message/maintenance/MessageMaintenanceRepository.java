@@ -11,7 +11,7 @@ import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.fifo.MessageGroupKey;
 import dev.polyqueue.engine.queue.DeadLetterPolicy;
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

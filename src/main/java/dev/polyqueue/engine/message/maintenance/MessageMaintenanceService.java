@@ -1,17 +1,17 @@
 package dev.polyqueue.engine.message.maintenance;
 
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
-import dev.polyqueue.engine.citus.Shards.Results;
+import dev.polyqueue.engine.citus.ShardRunner;
+import dev.polyqueue.engine.citus.ShardRunner.Results;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Expired;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.LockedMessageGroup;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Move;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.Clocks.Times;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.transaction.CommitOrder;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,9 +33,9 @@ public class MessageMaintenanceService {
 
     private final MessageMaintenanceRepository repository;
     private final MessageGroupRepository messageGroups;
-    private final Shards shards;
-    private final Transactions transactions;
-    private final Clocks clocks;
+    private final ShardRunner shardRunner;
+    private final TransactionRunner transactions;
+    private final ClockRegistry clocks;
     private final CommitOrder commitOrder;
     private final MessageObserver observer;
 
@@ -48,14 +48,14 @@ public class MessageMaintenanceService {
     MessageMaintenanceService(
             MessageMaintenanceRepository repository,
             MessageGroupRepository messageGroups,
-            Shards shards,
-            Transactions transactions,
-            Clocks clocks,
+            ShardRunner shardRunner,
+            TransactionRunner transactions,
+            ClockRegistry clocks,
             CommitOrder commitOrder,
             MessageObserver observer) {
         this.repository = repository;
         this.messageGroups = messageGroups;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
         this.transactions = transactions;
         this.clocks = clocks;
         this.commitOrder = commitOrder;
@@ -91,7 +91,7 @@ public class MessageMaintenanceService {
     /** Removes what deleted or purged queues and consumer groups have left behind. */
     public int removeDiscarded() {
         long until = clocks.service().now() - LATE_WRITES_MILLIS;
-        return sum(shards.maintain(
+        return sum(shardRunner.maintain(
                 transactions.call(() -> repository.queuesWithDiscarded(until)),
                 Long::longValue,
                 shard -> repository.lockDiscarded(shard, until).map(repository::deleteSomeRows).stream()
@@ -120,7 +120,7 @@ public class MessageMaintenanceService {
     /** Removes the entries of {@code moved_delivery} whose deliveries are gone. */
     public int removeOldMoves() {
         Move last = lastMove;
-        List<Move> moves = shards
+        List<Move> moves = shardRunner
                 .maintain(
                         consumerGroups(false),
                         MaintainedConsumerGroup::queueId,
@@ -131,7 +131,7 @@ public class MessageMaintenanceService {
                 .limit(MessageMaintenanceRepository.ROWS) // beyond that, a shard may have more than it has returned
                 .toList();
         lastMove = moves.isEmpty() ? BEFORE_ALL_MOVES : moves.get(moves.size() - 1);
-        return sum(shards.maintain(
+        return sum(shardRunner.maintain(
                 moves.stream().filter(move -> !move.current()).toList(),
                 Move::queueId,
                 shard -> shard.rows().stream().map(repository::deleteIfOutdated).toList()));
@@ -140,7 +140,7 @@ public class MessageMaintenanceService {
     /** Goes on to the next queue with shared payloads, and removes those that no consumer group needs any more. */
     public int removeSettledPayloads() {
         long last = lastPayloadQueue;
-        Optional<Long> next = shards
+        Optional<Long> next = shardRunner
                 .maintain(
                         consumerGroups(false),
                         MaintainedConsumerGroup::queueId,
@@ -149,7 +149,7 @@ public class MessageMaintenanceService {
                 .stream()
                 .min(Long::compare);
         lastPayloadQueue = next.orElse(0L);
-        return sum(shards.maintain(
+        return sum(shardRunner.maintain(
                 next.stream().toList(),
                 Long::longValue,
                 shard -> shard.rows().stream()
@@ -163,7 +163,7 @@ public class MessageMaintenanceService {
 
     private Results<Integer> remove(
             List<MaintainedConsumerGroup> consumerGroups, ToIntFunction<Shard<MaintainedConsumerGroup>> statements) {
-        return shards.maintain(
+        return shardRunner.maintain(
                 consumerGroups, MaintainedConsumerGroup::queueId, shard -> List.of(statements.applyAsInt(shard)));
     }
 

@@ -7,10 +7,10 @@ import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
@@ -63,9 +63,9 @@ class CountCache {
     }
 
     private final MessageQueryRepository repository;
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
     private final Duration maxWait;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final Map<Key, Counter> counters = Caffeine.newBuilder()
             .maximumSize(MAX_COUNTS)
             .executor(Runnable::run)
@@ -76,9 +76,9 @@ class CountCache {
             MessageQueryRepository repository,
             PlatformTransactionManager manager,
             DatabaseTimeouts timeouts,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.repository = repository;
-        this.transactions = Transactions.forWholeQueue(manager, timeouts);
+        this.transactions = TransactionRunner.forWholeQueue(manager, timeouts);
         this.maxWait = timeouts.request();
         this.clocks = clocks;
         clocks.onChange(changed -> counters.values().removeIf(counter -> changed.test(counter.account)));
@@ -90,7 +90,7 @@ class CountCache {
 
     /** Never cached: an old count would hide the messages that were received since. */
     long countInFlight(Queue queue, ConsumerGroup consumerGroup) {
-        boolean ownBucket = !queue.isFifo() && queue.settings().bucketing() == Bucketing.NONE;
+        boolean ownBucket = !queue.isFifo() && queue.settings().bucketing() == Bucketing.RECEIVE_STATE;
         return find(queue, new Key(consumerGroup.id(), null, ownBucket ? Scope.IN_FLIGHT : Scope.ALL), false)
                 .counts
                 .inFlight();

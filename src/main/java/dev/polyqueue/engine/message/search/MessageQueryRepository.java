@@ -50,7 +50,7 @@ class MessageQueryRepository {
               (SELECT earliest.visible_at
                FROM (
                  SELECT unnest(ARRAY[${groupedReceivedBucket}, ${groupedBucket}, ${receivedBucket}])
-                 WHERE waiting.bucketing = 'NONE'
+                 WHERE waiting.bucketing = 'RECEIVE_STATE'
                  UNION ALL
                  SELECT generate_series(1, ${maxPriority}) WHERE waiting.bucketing = 'PRIORITY'
                  UNION ALL

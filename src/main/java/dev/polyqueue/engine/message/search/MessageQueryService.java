@@ -3,7 +3,7 @@ package dev.polyqueue.engine.message.search;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.Channel;
@@ -17,10 +17,10 @@ import dev.polyqueue.engine.message.search.MessageQueryRepository.NextVisible;
 import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,33 +45,33 @@ public class MessageQueryService {
     private final MessageQueryRepository repository;
     private final CountCache counts;
     private final DueDeadLetterService deadLetters;
-    private final Transactions transactions;
+    private final TransactionRunner transactions;
     private final Distribution distribution;
-    private final Shards shards;
+    private final ShardRunner shardRunner;
     private final TransactionExecutor shortTransactions;
     /** The number of browses that can run at once. They share the memory. */
     private final int browseShares;
 
     private final MemoryBudget memory;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     MessageQueryService(
             MessageQueryRepository repository,
             CountCache counts,
             DueDeadLetterService deadLetters,
-            Transactions transactions,
+            TransactionRunner transactions,
             Distribution distribution,
-            Shards shards,
+            ShardRunner shardRunner,
             TransactionExecutor shortTransactions,
             WorkerPool readPool,
             MemoryBudget memory,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.repository = repository;
         this.counts = counts;
         this.deadLetters = deadLetters;
         this.transactions = transactions;
         this.distribution = distribution;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
         this.shortTransactions = shortTransactions;
         this.browseShares = readPool.threads();
         this.memory = memory;
@@ -146,7 +146,8 @@ public class MessageQueryService {
         CompletableFuture<List<NextVisible>> found;
         if (distribution.citus() && queueIds.size() > 1) {
             found = CompletableFuture.supplyAsync(
-                    () -> shards.poll(numbered, each -> each.window().queue().id(), repository::nextVisible)
+                    () -> shardRunner
+                            .poll(numbered, each -> each.window().queue().id(), repository::nextVisible)
                             .values(),
                     Runnable::run); // in the caller's thread, so that polls do not pile up behind a silent server
         } else {

@@ -369,7 +369,8 @@ class MessageSearchRepository {
      * visible within the maximum delay.
      */
     private static long lastVisible(Queue queue, int bucket, SearchCriteria criteria) {
-        boolean neverReceived = queue.settings().bucketing() == Bucketing.NONE && Buckets.isNeverReceived(bucket);
+        boolean neverReceived =
+                queue.settings().bucketing() == Bucketing.RECEIVE_STATE && Buckets.isNeverReceived(bucket);
         return neverReceived && criteria.sentUntil() < Long.MAX_VALUE - MAX_DELAY_MILLIS
                 ? criteria.sentUntil() + MAX_DELAY_MILLIS
                 : Long.MAX_VALUE;

@@ -4,7 +4,7 @@ import dev.polyqueue.engine.message.search.MessageSearchRepository.Row;
 import dev.polyqueue.engine.message.search.MessageSearchRepository.Search;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +31,9 @@ public class MessageSearchService {
     static final int MAX_PAGE_BYTES = 256 << 10;
 
     private final MessageSearchRepository repository;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    MessageSearchService(MessageSearchRepository repository, Clocks clocks) {
+    MessageSearchService(MessageSearchRepository repository, ClockRegistry clocks) {
         this.repository = repository;
         this.clocks = clocks;
     }

@@ -6,16 +6,16 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import static java.util.stream.Collectors.toMap;
 
 import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.Shards;
+import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageSql;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.message.search.QueueDepths.Move;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.engine.time.Clocks.Times;
-import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -109,20 +109,20 @@ class QueueDepthRepository {
         }
     }
 
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final JdbcClient jdbc;
-    private final Shards shards;
+    private final ShardRunner shardRunner;
 
-    QueueDepthRepository(JdbcClient jdbc, Shards shards, Clocks clocks) {
+    QueueDepthRepository(JdbcClient jdbc, ShardRunner shardRunner, ClockRegistry clocks) {
         this.clocks = clocks;
         this.jdbc = jdbc;
-        this.shards = shards;
+        this.shardRunner = shardRunner;
     }
 
     List<Depth> depths() {
         List<Counted> all = jdbc.sql(CONSUMER_GROUPS).query(Counted::read).list();
         Times times = clocks.times();
-        return shards.split(all, Counted::queueId).stream()
+        return shardRunner.split(all, Counted::queueId).stream()
                 .flatMap(shard -> depths(shard, times).stream())
                 .toList();
     }
@@ -157,7 +157,8 @@ class QueueDepthRepository {
     private static Depth depth(ResultSet row, QueueKey key) throws SQLException {
         Long byOwnClock = row.getObject("oldest_by_own_clock", Long.class);
         Long oldestId = row.getObject("oldest_id", Long.class);
-        long oldestSentAt = byOwnClock != null ? byOwnClock : oldestId == null ? -1 : UniqueIds.millisOf(oldestId);
+        long oldestSentAt =
+                byOwnClock != null ? byOwnClock : oldestId == null ? -1 : UniqueIdGenerator.millisOf(oldestId);
         return new Depth(
                 row.getLong("queue"),
                 key,

@@ -2,7 +2,7 @@ package dev.polyqueue.engine.message.standard;
 
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.ClaimRequest;
-import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.WatermarkCache.Scan;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import static dev.polyqueue.engine.sql.SqlArrays.longs;
 import dev.polyqueue.engine.message.ClaimRequest;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageSql;
-import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.WatermarkCache.Scan;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import java.util.HashMap;
 import java.util.List;

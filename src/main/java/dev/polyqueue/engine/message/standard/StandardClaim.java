@@ -10,8 +10,8 @@ import dev.polyqueue.engine.message.DeadLetterSink;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.ExhaustedMessage;
 import dev.polyqueue.engine.message.LockResult;
-import dev.polyqueue.engine.message.Watermarks;
-import dev.polyqueue.engine.message.Watermarks.Scan;
+import dev.polyqueue.engine.message.WatermarkCache;
+import dev.polyqueue.engine.message.WatermarkCache.Scan;
 import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * One claim on a standard queue. It locks the next visible deliveries and hides those that it delivers. On the way, it
  * deletes expired messages, and hands those that were received too often to the {@link DeadLetterSink}.
  *
- * <p>The claims of a batch share their statements. So {@link StandardMessages#claim} takes all of them through the same
+ * <p>The claims of a batch share their statements. So {@link StandardMessageProcessor#claim} takes all of them through the same
  * steps until each is done: {@link #nextSearch}, {@link #select}, {@link #deliver}.
  */
 final class StandardClaim {
@@ -48,8 +48,8 @@ final class StandardClaim {
             IntStream.rangeClosed(Buckets.DEFAULT, Buckets.MAX_PRIORITY).boxed().toList();
 
     private final DeliveryRepository deliveries;
-    private final FairQueues fairQueues;
-    private final Watermarks watermarks;
+    private final FairQueueScheduler fairScheduler;
+    private final WatermarkCache watermarks;
     private final DeadLetterSink deadLetters;
     private final ClaimRequest request;
     private final Bucketing bucketing;
@@ -79,15 +79,15 @@ final class StandardClaim {
      */
     StandardClaim(
             DeliveryRepository deliveries,
-            FairQueues fairQueues,
-            Watermarks watermarks,
+            FairQueueScheduler fairScheduler,
+            WatermarkCache watermarks,
             DeadLetterSink deadLetters,
             ClaimRequest request,
             Collection<Integer> channelBuckets,
             long now,
             ClaimBudget budget) {
         this.deliveries = deliveries;
-        this.fairQueues = fairQueues;
+        this.fairScheduler = fairScheduler;
         this.watermarks = watermarks;
         this.deadLetters = deadLetters;
         this.request = request;
@@ -115,7 +115,7 @@ final class StandardClaim {
         return switch (bucketing) {
             case CHANNEL -> List.of(channel == null ? Buckets.DEFAULT : channel.bucket());
             case PRIORITY -> PRIORITY_BUCKETS;
-            case NONE -> SQS_BUCKETS;
+            case RECEIVE_STATE -> SQS_BUCKETS;
         };
     }
 
@@ -168,10 +168,12 @@ final class StandardClaim {
                             locked.stream().filter(LockedDelivery::hasMessageGroup),
                             lockMoreIfUndeliverable(ungrouped, lock(ungrouped)).stream())
                     .toList();
-            locked = fairQueues.choose(request, now, oldest, wanted, this::isDeliverable);
+            locked = fairScheduler.choose(request, now, oldest, wanted, this::isDeliverable);
         }
         Stream<DeliveryKey> keys = selectDeliverable(locked, wanted).stream();
-        return (bucketing == Bucketing.NONE && !fair ? keys.sorted(Comparator.comparingLong(DeliveryKey::id)) : keys)
+        return (bucketing == Bucketing.RECEIVE_STATE && !fair
+                        ? keys.sorted(Comparator.comparingLong(DeliveryKey::id))
+                        : keys)
                 .map(key -> new SelectedDelivery(key, request, now))
                 .toList();
     }

@@ -6,7 +6,7 @@ import dev.polyqueue.admin.console.activity.LastHour.Minutes;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.platform.metrics.MessageEventCounts.Event;
+import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

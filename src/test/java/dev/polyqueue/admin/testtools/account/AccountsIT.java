@@ -240,7 +240,7 @@ class AccountsIT {
                                     Duration.ofMinutes(minutes).toMillis(),
                                     account.tools.number));
 
-            server.bean(TemporaryAccounts.class).deleteUnused();
+            server.bean(TemporaryAccountReaper.class).deleteUnused();
 
             assertThat(abandoned.queues()).isEmpty();
             assertThat(List.of(young, polled, checked))

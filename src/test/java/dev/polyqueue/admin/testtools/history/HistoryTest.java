@@ -14,7 +14,7 @@ import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.testing.PlainQueue;
 import java.util.List;
@@ -27,7 +27,7 @@ class HistoryTest {
     private static final int MAX_BYTES = 1 << 20;
 
     private final History history = new History(MAX_BYTES);
-    private final EventRecorder recorder = new EventRecorder(history, new Clocks(new SteadyClock()));
+    private final EventRecorder recorder = new EventRecorder(history, new ClockRegistry(new SteadyClock()));
     private final Queue queue = PlainQueue.of(1, "orders");
     private final Set<String> account = Set.of(queue.account());
 

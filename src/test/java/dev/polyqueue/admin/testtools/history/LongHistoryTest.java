@@ -8,7 +8,7 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.testing.PlainQueue;
 import java.lang.management.ManagementFactory;
@@ -24,7 +24,7 @@ class LongHistoryTest {
     private static final int SENDS = 10;
 
     private final History history = new History(64 << 20);
-    private final EventRecorder recorder = new EventRecorder(history, new Clocks(new SteadyClock()));
+    private final EventRecorder recorder = new EventRecorder(history, new ClockRegistry(new SteadyClock()));
     private final Queue orders = PlainQueue.of(1, "orders");
     private final Set<String> account = Set.of(orders.account());
     private long lastId;

@@ -19,7 +19,7 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -48,7 +48,7 @@ class DeadLetterIT {
 
     /** Unlike the test tools, this moves nothing but the clock, as real time does. */
     private static void pass(DeclaredQueues account, int seconds) {
-        TestServer.shared().bean(Clocks.class).advance(account.tools().number, Duration.ofSeconds(seconds));
+        TestServer.shared().bean(ClockRegistry.class).advance(account.tools().number, Duration.ofSeconds(seconds));
     }
 
     @ParameterizedTest

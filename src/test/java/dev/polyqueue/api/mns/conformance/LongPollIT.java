@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.mns.conformance.Http.Answer;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -151,7 +151,7 @@ class LongPollIT {
     }
 
     private static int waiting() {
-        return mns.server().bean(Receivers.class).waiting();
+        return mns.server().bean(ReceiverRegistry.class).waiting();
     }
 
     private static void awaitWaiting(int number) {

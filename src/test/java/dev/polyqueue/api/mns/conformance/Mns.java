@@ -9,7 +9,7 @@ import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.common.http.ClientConfiguration;
 import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.api.mns.MnsSettings;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
@@ -48,7 +48,7 @@ public final class Mns {
 
     /** On the test's own server, whose clock this stops. */
     public static Mns frozen(TestServer server) {
-        server.bean(Clocks.class).freeze(account(server));
+        server.bean(ClockRegistry.class).freeze(account(server));
         return new Mns(server);
     }
 
@@ -115,12 +115,12 @@ public final class Mns {
 
     /** Moves the server's clock forward. */
     public void pass(Duration time) {
-        server.bean(Clocks.class).advance(account(server), time);
+        server.bean(ClockRegistry.class).advance(account(server), time);
     }
 
     /** The server's time in milliseconds. */
     public long now() {
-        return server.bean(Clocks.class).now(account(server));
+        return server.bean(ClockRegistry.class).now(account(server));
     }
 
     /** {@link #ACCOUNT}, unless the server's settings name another. */

@@ -10,7 +10,7 @@ import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.Message;
 import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.api.mns.conformance.Http.Answer;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -43,7 +43,7 @@ class VerificationIT {
     static void start() {
         today = SharedServer.SIGNED.get();
         // This must not affect the date check: a test can move the server's clock, but not those of its clients.
-        today.bean(Clocks.class).advance(Mns.ACCOUNT, Duration.ofHours(1));
+        today.bean(ClockRegistry.class).advance(Mns.ACCOUNT, Duration.ofHours(1));
         anyDate = SharedServer.WITH_RIGHTS.get();
     }
 

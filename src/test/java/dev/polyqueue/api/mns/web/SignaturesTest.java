@@ -12,7 +12,7 @@ import com.aliyun.mns.common.utils.DateUtil;
 import dev.polyqueue.api.mns.MnsKeys;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.URI;
@@ -34,7 +34,7 @@ import net.jqwik.api.Provide;
 class SignaturesTest {
 
     private final Signatures signatures = new Signatures(
-            new Keys<>(new MnsKeys(), Map.of("AKID", Key.unrestricted("AKID", "SECRET"))),
+            new KeyRing<>(new MnsKeys(), Map.of("AKID", Key.unrestricted("AKID", "SECRET"))),
             InstantSource.system(),
             false);
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import dev.polyqueue.testing.Contract;
 import java.security.PublicKey;
 import java.time.Instant;
@@ -18,7 +18,7 @@ import net.jqwik.api.Property;
 class SignaturePropertiesTest {
 
     private static final String DATE = "Thu, 01 Jan 1970 00:00:00 GMT";
-    private static final Keys<PublicKey> KEYS = new Keys<>(
+    private static final KeyRing<PublicKey> KEYS = new KeyRing<>(
             new OciKeys(),
             Map.of("t/u/f", Key.unrestricted("t/u/f", Call.newKeys().getPublic())));
 

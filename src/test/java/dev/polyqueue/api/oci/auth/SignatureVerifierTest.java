@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.polyqueue.api.oci.OciKeys;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.security.KeyPair;
@@ -40,7 +40,7 @@ class SignatureVerifierTest {
     private static final KeyPair OTHER_KEYS = Call.newKeys();
 
     private final SignatureVerifier verifier = new SignatureVerifier(
-            new Keys<>(new OciKeys(), Map.of(KEY_ID, Key.unrestricted(KEY_ID, KEYS.getPublic()))),
+            new KeyRing<>(new OciKeys(), Map.of(KEY_ID, Key.unrestricted(KEY_ID, KEYS.getPublic()))),
             InstantSource.fixed(Instant.parse("2026-12-01T00:00:00Z")));
 
     @ParameterizedTest

@@ -9,7 +9,7 @@ import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import dev.polyqueue.admin.testtools.CreatedAccount;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -128,7 +128,7 @@ class DeletedResourcesIT {
     }
 
     private void pass(Duration time) {
-        TestServer.shared().bean(Clocks.class).advance(account.tools.number, time);
+        TestServer.shared().bean(ClockRegistry.class).advance(account.tools.number, time);
     }
 
     private List<String> queues(Queue.@Nullable LifecycleState state) {

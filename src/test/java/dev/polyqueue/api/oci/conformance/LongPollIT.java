@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.oracle.bmc.queue.model.GetMessage;
 import com.oracle.bmc.queue.requests.GetMessagesRequest;
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -174,7 +174,7 @@ class LongPollIT {
     }
 
     private static void awaitWaiting(int count) {
-        Receivers receivers = oci.server().bean(Receivers.class);
+        ReceiverRegistry receivers = oci.server().bean(ReceiverRegistry.class);
         await().until(() -> receivers.waiting() == count);
     }
 }

@@ -19,7 +19,7 @@ import com.oracle.bmc.queue.requests.UpdateQueueRequest;
 import com.oracle.bmc.waiter.FixedTimeDelayStrategy;
 import com.oracle.bmc.waiter.MaxAttemptsTerminationStrategy;
 import dev.polyqueue.api.oci.Tenancies;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
@@ -146,12 +146,12 @@ public final class Oci {
 
     /** Lets time pass on the server. */
     public void pass(Duration time) {
-        server.bean(Clocks.class).advance(Tenancies.DEFAULT_ACCOUNT, time);
+        server.bean(ClockRegistry.class).advance(Tenancies.DEFAULT_ACCOUNT, time);
     }
 
     /** The server's time in milliseconds. */
     public long now() {
-        return server.bean(Clocks.class).now(Tenancies.DEFAULT_ACCOUNT);
+        return server.bean(ClockRegistry.class).now(Tenancies.DEFAULT_ACCOUNT);
     }
 
     /** Expects an error as the SDK shows it. */

@@ -7,7 +7,7 @@ import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Http.Answer;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -146,7 +146,7 @@ class SlowConsumerGroupsIT {
         String logs = "/workRequests/" + work + "/logs";
         assertThat(http.get(logs).items()).hasSize(1);
         assertThat(work(work).at("/percentComplete").doubleValue()).isZero();
-        server.bean(Clocks.class).advance(Tenancies.DEFAULT_ACCOUNT, WORK.dividedBy(2));
+        server.bean(ClockRegistry.class).advance(Tenancies.DEFAULT_ACCOUNT, WORK.dividedBy(2));
         assertThat(work(work).at("/percentComplete").doubleValue()).isBetween(50.0, 51.0);
         finishWork();
 
@@ -165,7 +165,7 @@ class SlowConsumerGroupsIT {
     }
 
     private static void finishWork() {
-        server.bean(Clocks.class).advance(Tenancies.DEFAULT_ACCOUNT, WORK);
+        server.bean(ClockRegistry.class).advance(Tenancies.DEFAULT_ACCOUNT, WORK);
     }
 
     private static JsonNode work(String id) {

@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.lambda.management;
 
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.lambda.Endpoint;
-import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
 import dev.polyqueue.api.aws.lambda.Page;
@@ -34,14 +34,14 @@ class LambdaFunctionService {
     private final MappingService mappings;
     private final CreatedFunctionService created;
     private final FunctionRegistry declared;
-    private final Endpoints endpoints;
+    private final EndpointResolver endpoints;
     private final LambdaAccessControl access;
 
     LambdaFunctionService(
             MappingService mappings,
             CreatedFunctionService created,
             FunctionRegistry declared,
-            Endpoints endpoints,
+            EndpointResolver endpoints,
             LambdaAccessControl access) {
         this.mappings = mappings;
         this.created = created;
@@ -100,7 +100,7 @@ class LambdaFunctionService {
     }
 
     private void remember(FunctionArn function, @Nullable Integer seconds) {
-        long max = Endpoints.MAX_TIMEOUT.toSeconds();
+        long max = EndpointResolver.MAX_TIMEOUT.toSeconds();
         if (seconds != null && (seconds < 1 || seconds > max)) {
             throw LambdaError.OUT_OF_RANGE.exception("Timeout", 1, max, seconds);
         }

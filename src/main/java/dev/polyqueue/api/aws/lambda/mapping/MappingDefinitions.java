@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.lambda.mapping;
 
 import dev.polyqueue.api.aws.TagRules;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
 import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
@@ -97,7 +97,7 @@ public final class MappingDefinitions {
                                 "MaximumConcurrency",
                                 scaling.maximumConcurrency(),
                                 MIN_CONCURRENCY,
-                                Endpoints.MAX_CONCURRENCY),
+                                EndpointResolver.MAX_CONCURRENCY),
                 attributes(old.attributes(), members),
                 old.tags());
     }

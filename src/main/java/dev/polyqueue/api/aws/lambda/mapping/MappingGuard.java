@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.lambda.mapping;
 
 import dev.polyqueue.api.aws.AwsPrincipal;
-import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.SqsAccessControl;
 import dev.polyqueue.engine.function.EventSourceMapping;
@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class MappingGuard {
 
-    private final Owners owners;
+    private final OwnerResolver owners;
 
-    MappingGuard(Owners owners) {
+    MappingGuard(OwnerResolver owners) {
         this.owners = owners;
     }
 

@@ -3,9 +3,9 @@ package dev.polyqueue.api.aws.lambda.mapping;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.Leniency;
-import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaError;
 import dev.polyqueue.api.aws.lambda.LambdaSettings;
@@ -120,13 +120,13 @@ public class MappingService {
     /**
      * Maps a queue to a test's handler, as a function with a name of its own.
      *
-     * @param endpoint a text that {@link Endpoints#isValid} accepts
+     * @param endpoint a text that {@link EndpointResolver#isValid} accepts
      * @param concurrency null for the default
      */
     public EventSourceMapping attach(
             QueueKey source, String endpoint, @Nullable Integer concurrency, MappingMembers members) {
-        if (concurrency != null && (concurrency < 1 || concurrency > Endpoints.MAX_CONCURRENCY)) {
-            throw LambdaError.OUT_OF_RANGE.exception("concurrency", 1, Endpoints.MAX_CONCURRENCY, concurrency);
+        if (concurrency != null && (concurrency < 1 || concurrency > EndpointResolver.MAX_CONCURRENCY)) {
+            throw LambdaError.OUT_OF_RANGE.exception("concurrency", 1, EndpointResolver.MAX_CONCURRENCY, concurrency);
         }
         FunctionKey function = new FunctionKey(source.account(), source.region(), "test-handler-" + UUID.randomUUID());
         MappingDefinition definition = define(source, FunctionArn.of(function), members);
@@ -144,7 +144,7 @@ public class MappingService {
     }
 
     private static MappingDefinition ownedBy(AwsCaller caller, MappingDefinition definition) {
-        return definition.withAttributes(Owners.set(definition.attributes(), caller));
+        return definition.withAttributes(OwnerResolver.set(definition.attributes(), caller));
     }
 
     private void checkTimeout(@Nullable Duration timeout, Queue queue, AwsCaller caller) {

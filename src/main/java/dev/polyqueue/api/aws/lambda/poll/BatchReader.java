@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.polyqueue.api.aws.filter.FilterDeadline;
 import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
 import dev.polyqueue.api.aws.sqs.message.ReceivedMessage;
-import dev.polyqueue.api.aws.sqs.message.SqsReceipts;
+import dev.polyqueue.api.aws.sqs.message.SqsReceiptCodec;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.message.Delivery;
@@ -66,14 +66,14 @@ final class BatchReader {
     }
 
     private final MessageService messages;
-    private final SqsReceipts receipts;
+    private final SqsReceiptCodec receiptCodec;
     private final EventMemory memory;
     private final Runnable onReceived;
     private volatile @Nullable CompletableFuture<Claimed> receive;
 
-    BatchReader(MessageService messages, SqsReceipts receipts, EventMemory memory, Runnable onReceived) {
+    BatchReader(MessageService messages, SqsReceiptCodec receiptCodec, EventMemory memory, Runnable onReceived) {
         this.messages = messages;
-        this.receipts = receipts;
+        this.receiptCodec = receiptCodec;
         this.memory = memory;
         this.onReceived = onReceived;
     }
@@ -157,7 +157,7 @@ final class BatchReader {
 
     private HeldMessage hold(Claimed claimed, Delivery delivery) {
         Queue queue = claimed.queue();
-        ReceivedMessage message = ReceivedMessage.of(queue, delivery, receipts.write(delivery.receipt()));
+        ReceivedMessage message = ReceivedMessage.of(queue, delivery, receiptCodec.write(delivery.receipt()));
         Trigger trigger = claimed.trigger();
         byte[] record = SqsEvent.record(
                 message,

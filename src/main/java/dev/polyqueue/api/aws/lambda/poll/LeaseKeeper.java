@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
-import dev.polyqueue.api.aws.sqs.message.SqsReceipts;
+import dev.polyqueue.api.aws.sqs.message.SqsReceiptCodec;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -143,7 +143,7 @@ final class LeaseKeeper {
     }
 
     void delete(List<HeldMessage> done) {
-        end(done, () -> messages.delete(queue(), HeldMessage.receipts(done), SqsReceipts.rule(queue())));
+        end(done, () -> messages.delete(queue(), HeldMessage.receipts(done), SqsReceiptCodec.rule(queue())));
     }
 
     /** Makes messages that no function has seen visible at once, and takes back their receives. */

@@ -6,7 +6,7 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clock;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +25,7 @@ final class MappingReporter {
 
     private final Supplier<EventSourceMapping> mapping;
     private final List<MappingObserver> observers;
-    private final AccountWarnings warnings;
+    private final AccountWarningLog warnings;
     private final Clock clock;
     private final Set<String> mistakes = new HashSet<>();
     private final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
@@ -36,7 +36,7 @@ final class MappingReporter {
     MappingReporter(
             Supplier<EventSourceMapping> mapping,
             List<MappingObserver> observers,
-            AccountWarnings warnings,
+            AccountWarningLog warnings,
             Clock clock) {
         this.mapping = mapping;
         this.observers = observers;

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.lambda.poll;
 import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
 import dev.polyqueue.api.aws.lambda.mapping.MappingGuard;
-import dev.polyqueue.api.aws.sqs.message.SqsReceipts;
+import dev.polyqueue.api.aws.sqs.message.SqsReceiptCodec;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.StoreUnavailableException;
@@ -11,10 +11,10 @@ import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.engine.time.Alarms;
+import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.Clock;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.platform.AccountWarningLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,19 +58,19 @@ final class Poller {
             QueueService queues,
             MappingGuard guard,
             MessageService messages,
-            SqsReceipts receipts,
+            SqsReceiptCodec receipts,
             Invoker invoker,
             EventMemory memory,
-            Clocks clocks,
-            Alarms alarms,
+            ClockRegistry clocks,
+            AlarmScheduler alarms,
             List<MappingObserver> observers,
-            AccountWarnings warnings,
+            AccountWarningLog warnings,
             Executor executor) {}
 
     private final Services services;
     private final Clock clock;
-    private final Alarms.Alarm alarm;
-    private final Alarms.Alarm realAlarm;
+    private final AlarmScheduler.Alarm alarm;
+    private final AlarmScheduler.Alarm realAlarm;
     private final MappingReporter reporter;
     private final BatchReader reader;
     private final LeaseKeeper leases;

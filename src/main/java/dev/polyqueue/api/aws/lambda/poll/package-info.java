@@ -1,5 +1,5 @@
 /**
- * Runs event source mappings (contract sections 3 and 4). {@link dev.polyqueue.api.aws.lambda.poll.Pollers} keeps a
+ * Runs event source mappings (contract sections 3 and 4). {@link dev.polyqueue.api.aws.lambda.poll.PollerSupervisor} keeps a
  * {@code Poller} for each, which is an ordinary receiver of its queue.
  */
 @NullMarked

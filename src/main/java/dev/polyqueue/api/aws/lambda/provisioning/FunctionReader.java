@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.lambda.provisioning;
 
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.Placement;
-import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.LambdaSettings;
 import dev.polyqueue.engine.function.FunctionDefinition;
@@ -39,10 +39,10 @@ record FunctionReader(AwsSettings aws, LambdaSettings settings, AccountMapping a
         String name = name(section);
         FunctionKey key = new FunctionKey(placement.account(), placement.region(), name == null ? "" : name);
         Scalars scalars = new Scalars(section, problems);
-        Integer timeout = scalars.number(TIMEOUT, 1, Math.toIntExact(Endpoints.MAX_TIMEOUT.toSeconds()));
+        Integer timeout = scalars.number(TIMEOUT, 1, Math.toIntExact(EndpointResolver.MAX_TIMEOUT.toSeconds()));
         FunctionDefinition definition = new FunctionDefinition(
                 endpoint(section),
-                scalars.number(CONCURRENCY, 1, Endpoints.MAX_CONCURRENCY),
+                scalars.number(CONCURRENCY, 1, EndpointResolver.MAX_CONCURRENCY),
                 timeout == null ? null : Duration.ofSeconds(timeout),
                 Boolean.TRUE.equals(scalars.flag(ALLOW_EMPTY_ANSWER)));
         List<DeclaredTrigger> triggers = triggers(section, key);
@@ -70,10 +70,11 @@ record FunctionReader(AwsSettings aws, LambdaSettings settings, AccountMapping a
 
     private @Nullable String endpoint(Section section) {
         String endpoint = section.text(ENDPOINT);
-        if (endpoint != null && !Endpoints.isValid(endpoint)) {
+        if (endpoint != null && !EndpointResolver.isValid(endpoint)) {
             problems.add(
                     section.location(ENDPOINT),
-                    ENDPOINT + " must " + Endpoints.RULE + ", not \"" + HttpAddress.withoutPassword(endpoint) + "\"");
+                    ENDPOINT + " must " + EndpointResolver.RULE + ", not \"" + HttpAddress.withoutPassword(endpoint)
+                            + "\"");
         }
         return endpoint;
     }

@@ -1,6 +1,6 @@
 package dev.polyqueue.api.aws.lambda.provisioning;
 
-import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.mapping.MappingDefinitions;
@@ -43,7 +43,7 @@ final class TriggerReader {
             return change;
         });
         // What a file declares depends on no key
-        changes.put("owner", definition -> definition.withAttributes(Owners.remove(definition.attributes())));
+        changes.put("owner", definition -> definition.withAttributes(OwnerResolver.remove(definition.attributes())));
         String queue = queue(section, problems);
         if (queue == null) {
             return null;

@@ -11,7 +11,7 @@ import dev.polyqueue.api.aws.lambda.management.LambdaAccessControl;
 import dev.polyqueue.api.aws.web.ServiceSignals;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.time.InstantSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
@@ -23,12 +23,12 @@ import org.springframework.stereotype.Component;
 @Component
 class LambdaAuthenticator implements ApiAuthenticator<LambdaCall> {
 
-    private final Keys<SigningSecret> keys;
+    private final KeyRing<SigningSecret> keys;
     private final SignatureVerifier signatures;
     private final LambdaAccessControl access;
 
     LambdaAuthenticator(
-            @Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys,
+            @Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys,
             InstantSource wallClock,
             AwsSettings settings,
             LambdaAccessControl access) {
@@ -43,7 +43,7 @@ class LambdaAuthenticator implements ApiAuthenticator<LambdaCall> {
     }
 
     @Override
-    public Keys<?> keys() {
+    public KeyRing<?> keys() {
         return keys;
     }
 

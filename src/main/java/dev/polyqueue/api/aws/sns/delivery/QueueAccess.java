@@ -11,9 +11,9 @@ import dev.polyqueue.api.aws.sqs.queue.QueueAttribute;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.Topic;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.log.LogRateLimiter;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,12 +31,13 @@ class QueueAccess {
 
     private record Route(long subscriptionId, long queueId) {}
 
-    private final Keys<?> keys;
+    private final KeyRing<?> keys;
     private final SnsSettings settings;
-    private final AccountWarnings warnings;
+    private final AccountWarningLog warnings;
     private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
-    QueueAccess(@Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys, SnsSettings settings, AccountWarnings warnings) {
+    QueueAccess(
+            @Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys, SnsSettings settings, AccountWarningLog warnings) {
         this.keys = keys;
         this.settings = settings;
         this.warnings = warnings;

@@ -23,14 +23,14 @@ import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.AttemptResult;
 import dev.polyqueue.engine.topic.Publication;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.log.LogRateLimiter;
 import dev.polyqueue.platform.push.PushLog;
 import dev.polyqueue.platform.push.PushResult;
@@ -65,9 +65,9 @@ class SnsPushSender implements PushSender {
     private final FunctionDelivery functions;
     private final MessageSigner signer;
     private final PushLog pushLog;
-    private final AccountWarnings warnings;
+    private final AccountWarningLog warnings;
     private final SnsSettings settings;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     /**
      * Rendered notifications by publication ID, so that all subscribers share one signature. The values are weak
@@ -89,9 +89,9 @@ class SnsPushSender implements PushSender {
             FunctionDelivery functions,
             MessageSigner signer,
             PushLog pushLog,
-            AccountWarnings warnings,
+            AccountWarningLog warnings,
             SnsSettings settings,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.access = access;
         this.sqs = sqs;
         this.http = http;

@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sns.function;
 
 import dev.polyqueue.api.aws.lambda.Endpoint;
-import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.lambda.invoke.InvocationPermit;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
@@ -26,14 +26,14 @@ import org.springframework.stereotype.Component;
 @Component
 public class FunctionDelivery {
 
-    private final Endpoints endpoints;
+    private final EndpointResolver endpoints;
     private final Invoker invoker;
     private final SigningKeyService keys;
 
     /** The requests for a permit that have not been granted yet, with their accounts. */
     private final Map<CompletableFuture<InvocationPermit>, String> waiting = new ConcurrentHashMap<>();
 
-    FunctionDelivery(Endpoints endpoints, Invoker invoker, SigningKeyService keys) {
+    FunctionDelivery(EndpointResolver endpoints, Invoker invoker, SigningKeyService keys) {
         this.endpoints = endpoints;
         this.invoker = invoker;
         this.keys = keys;

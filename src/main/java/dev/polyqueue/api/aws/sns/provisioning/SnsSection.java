@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sns.provisioning;
 
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.lambda.Endpoints;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.platform.yaml.Problems;
@@ -59,8 +59,10 @@ public final class SnsSection implements ApiSection {
 
         @Override
         public void checkFunctions(EngineServices engine, Predicate<FunctionKey> declared, Problems problems) {
-            Predicate<FunctionKey> hasEndpoint = declared.or(function ->
-                    engine.beans().getBean(Endpoints.class).find(function).isPresent());
+            Predicate<FunctionKey> hasEndpoint = declared.or(function -> engine.beans()
+                    .getBean(EndpointResolver.class)
+                    .find(function)
+                    .isPresent());
             for (DeclaredTopic topic : topics) {
                 topic.subscriptions().forEach(subscription -> subscription.checkFunction(hasEndpoint, problems));
             }

@@ -7,7 +7,7 @@ import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsError;
 import dev.polyqueue.api.aws.sns.delivery.SnsMessage;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
-import dev.polyqueue.engine.time.UniqueIds;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,11 +24,11 @@ class SnsSmsService {
     private static final int MAX_CHARACTERS = 1_600;
 
     private final SnsAccessControl access;
-    private final UniqueIds ids;
+    private final UniqueIdGenerator ids;
     private final ObjectProvider<SmsOutbox> outbox;
     private final AtomicLong discarded = new AtomicLong();
 
-    SnsSmsService(SnsAccessControl access, UniqueIds ids, ObjectProvider<SmsOutbox> outbox) {
+    SnsSmsService(SnsAccessControl access, UniqueIdGenerator ids, ObjectProvider<SmsOutbox> outbox) {
         this.access = access;
         this.ids = ids;
         this.outbox = outbox;

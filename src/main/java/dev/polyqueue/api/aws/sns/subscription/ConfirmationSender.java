@@ -11,11 +11,11 @@ import dev.polyqueue.api.aws.sns.signature.MessageSigner;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
-import dev.polyqueue.engine.transaction.Transactions;
+import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.push.SigningKeyService;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -41,9 +41,9 @@ class ConfirmationSender {
     private final MessageSigner signer;
     private final SigningKeyService keys;
     private final SnsSettings settings;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    ConfirmationSender(MessageSigner signer, SigningKeyService keys, SnsSettings settings, Clocks clocks) {
+    ConfirmationSender(MessageSigner signer, SigningKeyService keys, SnsSettings settings, ClockRegistry clocks) {
         this.signer = signer;
         this.keys = keys;
         this.settings = settings;
@@ -74,7 +74,7 @@ class ConfirmationSender {
         String token = Objects.requireNonNull(attributes.stored().get(SubscriptionAttributes.TOKEN));
         String link = base + "/?Action=ConfirmSubscription&TopicArn=" + topicArn + "&Token=" + token;
         if (!attributes.protocol().isQueueOrHttp()) {
-            Transactions.afterCommit(() -> log.info(
+            TransactionRunner.afterCommit(() -> log.info(
                     "Polyqueue sends nothing to {}. To {} its subscription to {}, visit {}",
                     subscription.endpoint().address(),
                     pending ? "confirm" : "restore",

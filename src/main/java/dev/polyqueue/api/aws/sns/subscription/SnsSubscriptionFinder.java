@@ -5,7 +5,7 @@ import dev.polyqueue.api.aws.sns.SnsAccessControl;
 import dev.polyqueue.api.aws.sns.SnsTopicFinder;
 import dev.polyqueue.api.aws.sns.SubscriptionArn;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -18,9 +18,9 @@ class SnsSubscriptionFinder {
 
     private final SnsTopicFinder topics;
     private final SnsAccessControl access;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    SnsSubscriptionFinder(SnsTopicFinder topics, SnsAccessControl access, Clocks clocks) {
+    SnsSubscriptionFinder(SnsTopicFinder topics, SnsAccessControl access, ClockRegistry clocks) {
         this.topics = topics;
         this.access = access;
         this.clocks = clocks;

@@ -21,7 +21,7 @@ import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.LockedTopic;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Subscription.Draft;
@@ -50,7 +50,7 @@ class SnsSubscriptionService {
     private final PushPolicy pushPolicy;
     private final Leniency leniency;
     private final AwsSettings settings;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     SnsSubscriptionService(
             TopicService topics,
@@ -61,7 +61,7 @@ class SnsSubscriptionService {
             PushPolicy pushPolicy,
             Leniency leniency,
             AwsSettings settings,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.topics = topics;
         this.topicFinder = topicFinder;
         this.finder = finder;

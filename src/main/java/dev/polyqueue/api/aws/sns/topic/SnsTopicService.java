@@ -11,7 +11,7 @@ import dev.polyqueue.api.aws.sns.SnsTopicFinder;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.engine.queue.Provider;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -39,10 +39,14 @@ class SnsTopicService {
     private final SnsTopicFinder finder;
     private final SnsAccessControl access;
     private final Leniency leniency;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     SnsTopicService(
-            TopicService topics, SnsTopicFinder finder, SnsAccessControl access, Leniency leniency, Clocks clocks) {
+            TopicService topics,
+            SnsTopicFinder finder,
+            SnsAccessControl access,
+            Leniency leniency,
+            ClockRegistry clocks) {
         this.topics = topics;
         this.finder = finder;
         this.access = access;

@@ -13,7 +13,7 @@ import dev.polyqueue.api.aws.sns.SnsTopicFinder;
 import dev.polyqueue.api.aws.web.ServiceSignals;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.time.InstantSource;
 import java.util.Objects;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -26,13 +26,13 @@ import org.springframework.stereotype.Component;
 @Component
 class SnsAuthenticator implements ApiAuthenticator<SnsCall> {
 
-    private final Keys<SigningSecret> keys;
+    private final KeyRing<SigningSecret> keys;
     private final SignatureVerifier snsSignatures;
     private final SignatureVerifier stsSignatures;
     private final SnsAccessControl access;
 
     SnsAuthenticator(
-            @Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys,
+            @Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys,
             InstantSource wallClock,
             AwsSettings settings,
             SnsAccessControl access) {
@@ -48,7 +48,7 @@ class SnsAuthenticator implements ApiAuthenticator<SnsCall> {
     }
 
     @Override
-    public Keys<?> keys() {
+    public KeyRing<?> keys() {
         return keys;
     }
 

@@ -8,9 +8,9 @@ import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.time.Alarms;
+import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.Clock;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,18 +35,24 @@ class InFlightLimit {
 
     private final MessageService messages;
     private final WorkerPool readPool;
-    private final Alarms alarms;
-    private final Clocks clocks;
+    private final AlarmScheduler alarms;
+    private final ClockRegistry clocks;
     private final int limit;
     private final LoadingCache<Integer, InFlightEstimate> estimates;
 
     @Autowired
-    InFlightLimit(MessageService messages, WorkerPool readPool, Alarms alarms, Clocks clocks, SqsSettings settings) {
+    InFlightLimit(
+            MessageService messages,
+            WorkerPool readPool,
+            AlarmScheduler alarms,
+            ClockRegistry clocks,
+            SqsSettings settings) {
         this(messages, readPool, alarms, clocks, settings.inFlightLimit());
     }
 
     /** @param limit the maximum per queue, at least 1 */
-    InFlightLimit(MessageService messages, WorkerPool readPool, Alarms alarms, Clocks clocks, int limit) {
+    InFlightLimit(
+            MessageService messages, WorkerPool readPool, AlarmScheduler alarms, ClockRegistry clocks, int limit) {
         this.messages = messages;
         this.readPool = readPool;
         this.alarms = alarms;

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.message;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
-import dev.polyqueue.api.aws.sqs.batch.Batch;
+import dev.polyqueue.api.aws.sqs.batch.SqsBatch;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
@@ -20,19 +20,20 @@ class SqsDeleteService {
 
     private final MessageService messages;
     private final SqsQueueFinder finder;
-    private final SqsReceipts receipts;
+    private final SqsReceiptCodec receiptCodec;
     private final SqsValidator validator;
 
-    SqsDeleteService(MessageService messages, SqsQueueFinder finder, SqsReceipts receipts, SqsValidator validator) {
+    SqsDeleteService(
+            MessageService messages, SqsQueueFinder finder, SqsReceiptCodec receiptCodec, SqsValidator validator) {
         this.messages = messages;
         this.finder = finder;
-        this.receipts = receipts;
+        this.receiptCodec = receiptCodec;
         this.validator = validator;
     }
 
     CompletableFuture<Void> delete(DeleteMessageRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
-        Receipt receipt = receipts.read(queue, request.receiptHandle());
+        Receipt receipt = receiptCodec.read(queue, request.receiptHandle());
         return execute(queue, List.of(receipt)).thenAccept(settled -> {
             if (settled.get(0).outcome() == Outcome.STALE) {
                 throw SqsError.RECEIPT_HANDLE_EXPIRED.exception(request.receiptHandle());
@@ -42,10 +43,10 @@ class SqsDeleteService {
 
     CompletableFuture<DeleteMessageBatchResult> deleteBatch(DeleteMessageBatchRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
-        return new Batch<>(request.entries(), validator)
+        return new SqsBatch<>(request.entries(), validator)
                 .run(
                         caller.entries(),
-                        entry -> receipts.read(queue, entry.receiptHandle()),
+                        entry -> receiptCodec.read(queue, entry.receiptHandle()),
                         valid -> execute(queue, valid),
                         (id, receipt, settled) -> {
                             if (settled.outcome() == Outcome.STALE) {
@@ -57,6 +58,6 @@ class SqsDeleteService {
     }
 
     private CompletableFuture<List<Settled>> execute(Queue queue, List<Receipt> valid) {
-        return messages.delete(queue, valid, SqsReceipts.rule(queue));
+        return messages.delete(queue, valid, SqsReceiptCodec.rule(queue));
     }
 }

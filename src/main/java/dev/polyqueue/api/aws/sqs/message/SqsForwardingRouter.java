@@ -6,7 +6,7 @@ import dev.polyqueue.engine.message.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,10 +30,10 @@ class SqsForwardingRouter {
     private static final Logger log = LoggerFactory.getLogger(Forwarding.class);
 
     private final QueueService queues;
-    private final AccountWarnings warnings;
+    private final AccountWarningLog warnings;
     private final LogRateLimiter logLimiter = LogRateLimiter.once();
 
-    SqsForwardingRouter(QueueService queues, AccountWarnings warnings) {
+    SqsForwardingRouter(QueueService queues, AccountWarningLog warnings) {
         this.queues = queues;
         this.warnings = warnings;
     }

@@ -8,7 +8,7 @@ import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.search.MessageState;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -33,9 +33,9 @@ class SqsPeekService {
 
     private final MessageQueryService queries;
     private final SqsQueueFinder finder;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
-    SqsPeekService(MessageQueryService queries, SqsQueueFinder finder, Clocks clocks) {
+    SqsPeekService(MessageQueryService queries, SqsQueueFinder finder, ClockRegistry clocks) {
         this.queries = queries;
         this.finder = finder;
         this.clocks = clocks;

@@ -31,13 +31,14 @@ class SqsReceiveService {
     private final MessageService messages;
     private final InFlightLimit inFlight;
     private final SqsQueueFinder finder;
-    private final SqsReceipts receipts;
+    private final SqsReceiptCodec receiptCodec;
 
-    SqsReceiveService(MessageService messages, InFlightLimit inFlight, SqsQueueFinder finder, SqsReceipts receipts) {
+    SqsReceiveService(
+            MessageService messages, InFlightLimit inFlight, SqsQueueFinder finder, SqsReceiptCodec receiptCodec) {
         this.messages = messages;
         this.inFlight = inFlight;
         this.finder = finder;
-        this.receipts = receipts;
+        this.receiptCodec = receiptCodec;
     }
 
     CompletableFuture<ReceiveMessageResult> receive(ReceiveMessageRequest request, AwsCaller caller) {
@@ -90,7 +91,7 @@ class SqsReceiveService {
 
             return ReceivedMessage.of(
                     message,
-                    receipts.write(delivery.receipt()),
+                    receiptCodec.write(delivery.receipt()),
                     SystemAttribute.values(
                             systemAttributes, queue, message, delivery.receiveCount(), delivery.firstReceivedAt()),
                     attributes.of(message.attributes().user()));
@@ -110,7 +111,7 @@ class SqsReceiveService {
         List<VisibilityChange> visibleNow = deliveries.stream()
                 .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
                 .toList();
-        // Not SqsReceipts.rule, which would also release a message that another receiver has claimed since.
+        // Not SqsReceiptCodec.rule, which would also release a message that another receiver has claimed since.
         messages.changeVisibility(queue, visibleNow, ReceiptRule.IN_FLIGHT);
     }
 }

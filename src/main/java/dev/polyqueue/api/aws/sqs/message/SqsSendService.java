@@ -4,7 +4,7 @@ import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
-import dev.polyqueue.api.aws.sqs.batch.Batch;
+import dev.polyqueue.api.aws.sqs.batch.SqsBatch;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
 import dev.polyqueue.engine.message.MessageService;
@@ -53,7 +53,7 @@ public class SqsSendService {
     CompletableFuture<SendMessageBatchResult> sendBatch(SendMessageBatchRequest request, AwsCaller caller) {
         return messages.onCurrentQueue(() -> {
             Queue queue = finder.find(request, caller);
-            Batch<SendMessageBatchRequestEntry> batch = new Batch<>(request.entries(), validator);
+            SqsBatch<SendMessageBatchRequestEntry> batch = new SqsBatch<>(request.entries(), validator);
             Map<String, MessageDraft> drafts = new LinkedHashMap<>();
             request.entries().forEach(entry -> drafts.put(entry.id(), MessageDraft.of(entry)));
             checkWholeBatch(queue, drafts.values());

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.message;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
-import dev.polyqueue.api.aws.sqs.batch.Batch;
+import dev.polyqueue.api.aws.sqs.batch.SqsBatch;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueFinder;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.Receipt;
@@ -11,7 +11,7 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Service;
@@ -25,19 +25,19 @@ class SqsVisibilityService {
 
     private final MessageService messages;
     private final SqsQueueFinder finder;
-    private final SqsReceipts receipts;
+    private final SqsReceiptCodec receiptCodec;
     private final SqsValidator validator;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
 
     SqsVisibilityService(
             MessageService messages,
             SqsQueueFinder finder,
-            SqsReceipts receipts,
+            SqsReceiptCodec receiptCodec,
             SqsValidator validator,
-            Clocks clocks) {
+            ClockRegistry clocks) {
         this.messages = messages;
         this.finder = finder;
-        this.receipts = receipts;
+        this.receiptCodec = receiptCodec;
         this.validator = validator;
         this.clocks = clocks;
     }
@@ -52,7 +52,7 @@ class SqsVisibilityService {
     CompletableFuture<ChangeMessageVisibilityBatchResult> changeBatch(
             ChangeMessageVisibilityBatchRequest request, AwsCaller caller) {
         Queue queue = finder.find(request, caller);
-        return new Batch<>(request.entries(), validator)
+        return new SqsBatch<>(request.entries(), validator)
                 .run(
                         caller.entries(),
                         entry -> prepare(queue, entry.receiptHandle(), entry.visibilityTimeout()),
@@ -65,7 +65,7 @@ class SqsVisibilityService {
     }
 
     private VisibilityChange prepare(Queue queue, String handle, int seconds) {
-        Receipt receipt = receipts.read(queue, handle);
+        Receipt receipt = receiptCodec.read(queue, handle);
         if (clocks.now(queue.account()) + seconds * 1000L > receipt.receivedAt() + MAX_SECONDS * 1000L) {
             throw SqsError.TOTAL_VISIBILITY_TIMEOUT.exception(seconds);
         }
@@ -73,7 +73,7 @@ class SqsVisibilityService {
     }
 
     private CompletableFuture<List<Settled>> execute(Queue queue, List<VisibilityChange> changes) {
-        return messages.changeVisibility(queue, changes, SqsReceipts.rule(queue));
+        return messages.changeVisibility(queue, changes, SqsReceiptCodec.rule(queue));
     }
 
     private static void checkOutcome(String handle, Settled settled) {

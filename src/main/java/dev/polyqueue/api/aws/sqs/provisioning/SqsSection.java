@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
 import dev.polyqueue.api.aws.AwsSettings;
-import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.queue.DeadLetterCandidate;
@@ -132,7 +132,7 @@ public final class SqsSection implements ApiSection {
             });
             // What a file declares depends on no key, and setting the policy again removes its owner
             String redrivePolicy = queue.attributes().get(QueueAttribute.REDRIVE_POLICY);
-            if (redrivePolicy != null && Owners.has(present.definition().attributes())) {
+            if (redrivePolicy != null && OwnerResolver.has(present.definition().attributes())) {
                 attributes.put(QueueAttribute.REDRIVE_POLICY, redrivePolicy);
                 differences.add("RedrivePolicy no longer depends on a key");
             }

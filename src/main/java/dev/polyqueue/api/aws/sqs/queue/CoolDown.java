@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
 import dev.polyqueue.engine.queue.QueueKey;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -15,10 +15,10 @@ final class CoolDown {
     private static final long MILLIS = 60_000;
 
     private final boolean enabled;
-    private final Clocks clocks;
+    private final ClockRegistry clocks;
     private final Map<QueueKey, Long> ends = new ConcurrentHashMap<>();
 
-    CoolDown(boolean enabled, Clocks clocks) {
+    CoolDown(boolean enabled, ClockRegistry clocks) {
         this.enabled = enabled;
         this.clocks = clocks;
     }

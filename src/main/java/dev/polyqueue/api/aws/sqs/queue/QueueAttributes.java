@@ -15,7 +15,7 @@ import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.REDRIVE_POLICY;
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.SQS_MANAGED_SSE_ENABLED;
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.VISIBILITY_TIMEOUT;
 
-import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.SqsError;
 import dev.polyqueue.api.aws.sqs.queue.QueueAttribute.Storage;
@@ -146,7 +146,7 @@ public final class QueueAttributes {
             Queue queue, QueueDefinition definition, Map<QueueAttribute, String> changes) {
         QueueDefinition changed = definition(apply(of(queue, definition), changes), definition.tags());
         if (!changes.containsKey(REDRIVE_POLICY)) {
-            changed = changed.withAttributes(Owners.keep(definition.attributes(), changed.attributes()));
+            changed = changed.withAttributes(OwnerResolver.keep(definition.attributes(), changed.attributes()));
         }
         DeduplicationScope inEffect = definition.settings().deduplicationScope();
         return Forwarding.changed(
@@ -213,7 +213,7 @@ public final class QueueAttributes {
                 MESSAGE_GROUP_SCOPE.equals(values.get(DEDUPLICATION_SCOPE))
                         ? DeduplicationScope.MESSAGE_GROUP
                         : DeduplicationScope.QUEUE,
-                Bucketing.NONE);
+                Bucketing.RECEIVE_STATE);
     }
 
     private static Duration duration(Map<QueueAttribute, String> values, QueueAttribute attribute) {

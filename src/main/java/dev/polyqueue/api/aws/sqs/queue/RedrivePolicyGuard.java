@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws.sqs.queue;
 
 import dev.polyqueue.api.aws.AwsPrincipal;
-import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.engine.message.DeadLetterGuard;
 import dev.polyqueue.engine.queue.Provider;
@@ -21,10 +21,10 @@ class RedrivePolicyGuard implements DeadLetterGuard {
 
     private static final Logger log = LoggerFactory.getLogger(RedrivePolicyGuard.class);
 
-    private final Owners owners;
+    private final OwnerResolver owners;
     private final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
 
-    RedrivePolicyGuard(Owners owners) {
+    RedrivePolicyGuard(OwnerResolver owners) {
         this.owners = owners;
     }
 

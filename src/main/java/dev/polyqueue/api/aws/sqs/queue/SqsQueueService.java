@@ -4,7 +4,7 @@ import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.FIFO_QUEUE;
 
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.aws.Leniency;
-import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sqs.SqsError;
@@ -22,7 +22,7 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.ServerState;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ public class SqsQueueService implements ServerState {
             SqsAccessControl access,
             SqsQueueAutoCreator autoCreator,
             Leniency leniency,
-            Clocks clocks,
+            ClockRegistry clocks,
             SqsSettings settings) {
         this.queues = queues;
         this.messages = messages;
@@ -292,7 +292,7 @@ public class SqsQueueService implements ServerState {
             QueueDefinition definition, Map<QueueAttribute, String> changes, AwsCaller caller) {
         return changes.getOrDefault(QueueAttribute.REDRIVE_POLICY, "").isEmpty()
                 ? definition
-                : definition.withAttributes(Owners.set(definition.attributes(), caller));
+                : definition.withAttributes(OwnerResolver.set(definition.attributes(), caller));
     }
 
     /**

@@ -7,7 +7,7 @@ import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,10 +27,10 @@ class UnreachableQueuesWarning implements ApplicationListener<ApplicationReadyEv
 
     private final AwsSettings settings;
     private final QueueService queues;
-    private final Keys<SigningSecret> keys;
+    private final KeyRing<SigningSecret> keys;
 
     UnreachableQueuesWarning(
-            AwsSettings settings, QueueService queues, @Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys) {
+            AwsSettings settings, QueueService queues, @Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys) {
         this.settings = settings;
         this.queues = queues;
         this.keys = keys;

@@ -15,7 +15,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.time.InstantSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
@@ -27,13 +27,13 @@ import org.springframework.stereotype.Component;
 @Component
 class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
 
-    private final Keys<SigningSecret> keys;
+    private final KeyRing<SigningSecret> keys;
     private final SignatureVerifier signatures;
     private final SqsAccessControl access;
     private final SqsQueueFinder queues;
 
     SqsAuthenticator(
-            @Qualifier(AwsKeys.BEAN) Keys<SigningSecret> keys,
+            @Qualifier(AwsKeys.BEAN) KeyRing<SigningSecret> keys,
             InstantSource wallClock,
             AwsSettings settings,
             SqsAccessControl access,
@@ -50,7 +50,7 @@ class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
     }
 
     @Override
-    public Keys<?> keys() {
+    public KeyRing<?> keys() {
         return keys;
     }
 

@@ -8,7 +8,7 @@ import dev.polyqueue.api.mns.error.ManagementErrors;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.security.ApiAuthenticator;
 import dev.polyqueue.security.keys.Key;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,11 +24,12 @@ import org.springframework.stereotype.Component;
 @Component
 class ManagementAuthenticator implements ApiAuthenticator<ManagementCall> {
 
-    private final Keys<String> keys;
+    private final KeyRing<String> keys;
     private final InstantSource wallClock;
     private final MnsSettings settings;
 
-    ManagementAuthenticator(@Qualifier(MnsKeys.BEAN) Keys<String> keys, InstantSource wallClock, MnsSettings settings) {
+    ManagementAuthenticator(
+            @Qualifier(MnsKeys.BEAN) KeyRing<String> keys, InstantSource wallClock, MnsSettings settings) {
         this.keys = keys;
         this.wallClock = wallClock;
         this.settings = settings;
@@ -40,7 +41,7 @@ class ManagementAuthenticator implements ApiAuthenticator<ManagementCall> {
     }
 
     @Override
-    public Keys<?> keys() {
+    public KeyRing<?> keys() {
         return keys;
     }
 

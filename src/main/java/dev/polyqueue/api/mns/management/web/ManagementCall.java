@@ -127,12 +127,12 @@ final class ManagementCall extends AlibabaCall {
         return ManagementErrors.unknownAction(requestedAction);
     }
 
-    SignedRequest signedRequest() {
+    SignedManagementRequest signedRequest() {
         ApiRequest request = request();
         String address = address();
         String host = address.substring(address.indexOf("://") + "://".length()).split("/", 2)[0];
         String path = CallerAddress.target(request).split("\\?", 2)[0];
-        return new SignedRequest(request.method(), host, path, parameters, request::header, request.body());
+        return new SignedManagementRequest(request.method(), host, path, parameters, request::header, request.body());
     }
 
     /** See {@link Parameters#document}. */

@@ -35,17 +35,17 @@ sealed interface Signature {
     /**
      * @throws ManagementException if the signature is missing, or does not cover the action, the account and the time
      */
-    static Signature of(SignedRequest request) {
+    static Signature of(SignedManagementRequest request) {
         return request.header(HttpHeaders.AUTHORIZATION).isEmpty() ? V1.of(request) : Acs3.of(request);
     }
 
     /** RPC version 1, which covers the parameters and no header. */
-    record V1(SignedRequest request, String keyId, String time, String signature) implements Signature {
+    record V1(SignedManagementRequest request, String keyId, String time, String signature) implements Signature {
 
         static final String KEY_ID = "AccessKeyId";
         private static final String SIGNATURE = "Signature";
 
-        static V1 of(SignedRequest request) {
+        static V1 of(SignedManagementRequest request) {
             V1 signature = new V1(
                     request, required(request, KEY_ID), required(request, "Timestamp"), required(request, SIGNATURE));
             required(request, ManagementCall.ACTION_PARAMETER);
@@ -53,7 +53,7 @@ sealed interface Signature {
             return signature;
         }
 
-        private static String required(SignedRequest request, String name) {
+        private static String required(SignedManagementRequest request, String name) {
             String value = request.parameters().get(name);
             if (value == null) {
                 throw ManagementErrors.missing(name);
@@ -85,7 +85,7 @@ sealed interface Signature {
     }
 
     /** ACS3, which covers the query, the body and the headers that it names. */
-    record Acs3(SignedRequest request, String keyId, List<String> signedHeaders, String signature)
+    record Acs3(SignedManagementRequest request, String keyId, List<String> signedHeaders, String signature)
             implements Signature {
 
         private static final String ALGORITHM = "ACS3-HMAC-SHA256";
@@ -95,7 +95,7 @@ sealed interface Signature {
         static final Pattern FORM = Pattern.compile(
                 ALGORITHM + "\\s+Credential=([^,\\s]+),\\s*SignedHeaders=([^,\\s]+),\\s*Signature=([0-9a-f]+)");
 
-        static Acs3 of(SignedRequest request) {
+        static Acs3 of(SignedManagementRequest request) {
             Matcher header = FORM.matcher(request.header(HttpHeaders.AUTHORIZATION));
             if (!header.matches()) {
                 throw ManagementErrors.incompleteSignature("The Authorization header must have " + ALGORITHM

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.lambda.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
@@ -63,7 +63,7 @@ class BatchingIT {
 
     @Test
     void aWindowEndsByItselfIfTheClockRuns() {
-        queue.aws.server.bean(Clocks.class).release(queue.aws.account);
+        queue.aws.server.bean(ClockRegistry.class).release(queue.aws.account);
         queue.map(members -> members.batchSize(100).maximumBatchingWindowInSeconds(1));
 
         queue.send("alone");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.CreatedAccount;
-import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionRegistry;
@@ -140,7 +140,7 @@ class ConcurrencyIT {
         TestServer server = TestServer.shared();
         return server.bean(FunctionRegistry.class).current().mappings().stream()
                 .filter(mapping -> mapping.queue().account().equals(account.tools.number))
-                .flatMap(mapping -> server.bean(Pollers.class).latestFailure(mapping.id()).stream())
+                .flatMap(mapping -> server.bean(PollerSupervisor.class).latestFailure(mapping.id()).stream())
                 .anyMatch(failure -> failure.reason().contains("Timeout"));
     }
 

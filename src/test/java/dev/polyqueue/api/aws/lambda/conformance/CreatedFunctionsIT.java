@@ -9,7 +9,7 @@ import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -56,7 +56,7 @@ class CreatedFunctionsIT {
     }
 
     private static List<String> warnings(Management account) {
-        return account.aws().server.bean(AccountWarnings.class).of(List.of(account.aws().account));
+        return account.aws().server.bean(AccountWarningLog.class).of(List.of(account.aws().account));
     }
 
     private void callTestTools(HttpMethod method, String path) {

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.lambda.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
 import dev.polyqueue.engine.function.FunctionDefinition;
@@ -12,8 +12,8 @@ import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.AccountTime;
-import dev.polyqueue.engine.time.Clocks;
-import dev.polyqueue.platform.AccountWarnings;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.testing.FunctionEndpoint;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ final class MappedQueue implements AutoCloseable {
         this.aws = aws;
         this.function = function;
         this.lambda = Management.client(aws.server, aws.account, Sns.REGION);
-        aws.server.bean(Clocks.class).freeze(aws.account);
+        aws.server.bean(ClockRegistry.class).freeze(aws.account);
         this.arn = aws.queue(attributes);
     }
 
@@ -152,11 +152,11 @@ final class MappedQueue implements AutoCloseable {
     }
 
     List<String> warnings() {
-        return aws.server.bean(AccountWarnings.class).of(List.of(aws.account));
+        return aws.server.bean(AccountWarningLog.class).of(List.of(aws.account));
     }
 
-    Pollers pollers() {
-        return aws.server.bean(Pollers.class);
+    PollerSupervisor pollers() {
+        return aws.server.bean(PollerSupervisor.class);
     }
 
     private FunctionService functions() {

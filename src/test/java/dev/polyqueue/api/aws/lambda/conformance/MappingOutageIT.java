@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.engine.message.Receivers;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.message.ReceiverRegistry;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.PostgresChoice;
@@ -116,16 +116,17 @@ class MappingOutageIT {
                 finish.await();
                 return Answer.ok("null");
             });
-            server.bean(Clocks.class).reset(account); // a frozen clock is for one server only
+            server.bean(ClockRegistry.class).reset(account); // a frozen clock is for one server only
             queue.send("running", "too", "waiting");
             CompletableFuture<Void> resumed = new CompletableFuture<>();
             TestServer stopping = TestServer.on(database);
             // The pause leaves all messages to the server that is going to stop.
             CompletableFuture<Boolean> paused = new CompletableFuture<>();
-            Thread pausing = new Thread(() -> server.bean(Receivers.class).whilePaused(Set.of(account), () -> {
-                paused.complete(true);
-                return resumed.orTimeout(5, TimeUnit.MINUTES).join();
-            }));
+            Thread pausing =
+                    new Thread(() -> server.bean(ReceiverRegistry.class).whilePaused(Set.of(account), () -> {
+                        paused.complete(true);
+                        return resumed.orTimeout(5, TimeUnit.MINUTES).join();
+                    }));
             pausing.start();
             assertThat(paused).succeedsWithin(Duration.ofMinutes(1));
             queue.map(members -> members.batchSize(2).maximumBatchingWindowInSeconds(300));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint;
@@ -245,7 +245,7 @@ class MappingVisibilityIT {
     /** Lets time pass without the test tools, which would prepare the mapping, and waits for it to renew. */
     private static void runClock(MappedQueue queue, Duration time) {
         queue.aws.advanceClock(time);
-        long now = queue.aws.server.bean(Clocks.class).now(queue.aws.account);
+        long now = queue.aws.server.bean(ClockRegistry.class).now(queue.aws.account);
         await().until(queue::hiddenUntil, until -> until > now + time.toMillis());
     }
 }

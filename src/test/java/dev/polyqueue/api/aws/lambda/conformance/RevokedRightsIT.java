@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.AwsKeys;
-import dev.polyqueue.api.aws.lambda.poll.Pollers;
+import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DeclaredQueues;
-import dev.polyqueue.security.keys.Keys;
+import dev.polyqueue.security.keys.KeyRing;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
@@ -105,7 +105,7 @@ class RevokedRightsIT {
 
     private static void changeKeys(String mapper) throws IOException {
         String marker = writeKeys(mapper);
-        await().until(() -> server.bean(AwsKeys.BEAN, Keys.class).find(marker) != null);
+        await().until(() -> server.bean(AwsKeys.BEAN, KeyRing.class).find(marker) != null);
     }
 
     private void setPolicy(String policy) {
@@ -117,7 +117,7 @@ class RevokedRightsIT {
     }
 
     private static void awaitIdle() {
-        assertThat(server.bean(Pollers.class)
+        assertThat(server.bean(PollerSupervisor.class)
                         .awaitIdle(ACCOUNT, Duration.ofMinutes(1))
                         .join())
                 .isTrue();
@@ -154,7 +154,7 @@ class RevokedRightsIT {
     void aMappingPausesWhileThePolicyDeniesItsKey() {
         setPolicy(DENY_MAPPER);
         assertNeitherFiltersNorInvokes();
-        assertThat(server.bean(Pollers.class).latestFailure(UUID.fromString(mapping)))
+        assertThat(server.bean(PollerSupervisor.class).latestFailure(UUID.fromString(mapping)))
                 .hasValueSatisfying(failure -> assertThat(failure.reason()).contains("MAPPER", "explicit deny"));
 
         setPolicy("");

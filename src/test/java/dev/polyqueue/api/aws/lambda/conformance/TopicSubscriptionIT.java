@@ -11,7 +11,7 @@ import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.engine.function.FunctionDefinition;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionService;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -395,7 +395,7 @@ class TopicSubscriptionIT {
     }
 
     private long now() {
-        return sns.server.bean(Clocks.class).now(sns.account);
+        return sns.server.bean(ClockRegistry.class).now(sns.account);
     }
 
     private static SNSEvent read(Invocation invocation) {

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.engine.function.FunctionDefinition;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint;
@@ -70,7 +70,7 @@ class UnseenMessagesIT {
                             .maxNumberOfMessages(10)
                             .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
                     .messages();
-            String now = Long.toString(aws.server.bean(Clocks.class).now(aws.account));
+            String now = Long.toString(aws.server.bean(ClockRegistry.class).now(aws.account));
             assertThat(messages).extracting(Message::body).containsExactly("a", "b", "c", "d", "e");
             assertThat(messages)
                     .allSatisfy(message -> assertThat(message.attributesAsStrings())

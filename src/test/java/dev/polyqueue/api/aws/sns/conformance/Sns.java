@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.provisioning.SdkClients;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
@@ -165,7 +165,7 @@ public final class Sns {
 
     /** Moves the clock of the account forward. */
     public void advanceClock(Duration time) {
-        server.bean(Clocks.class).advance(account, time);
+        server.bean(ClockRegistry.class).advance(account, time);
     }
 
     public static String nameOf(String arn) {

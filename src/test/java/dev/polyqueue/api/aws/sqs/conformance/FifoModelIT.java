@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sqs.conformance.FifoModel.Entry;
 import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class FifoModelIT {
 
     @BeforeEach
     void freezeClock() {
-        sqs.server.bean(Clocks.class).freeze(sqs.account);
+        sqs.server.bean(ClockRegistry.class).freeze(sqs.account);
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.engine.message.Receivers;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -178,7 +178,7 @@ class LongPollIT {
         assertThat(message.attributesAsStrings()).containsEntry("ApproximateReceiveCount", "1");
         await("the end of the abandoned poll before its wait time is over")
                 .atMost(Duration.ofSeconds(10))
-                .until(() -> sqs.server.bean(Receivers.class).waiting() == 0);
+                .until(() -> sqs.server.bean(ReceiverRegistry.class).waiting() == 0);
     }
 
     @Test
@@ -197,9 +197,9 @@ class LongPollIT {
         }
         sqs.send(queue, "y");
         await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
-            sqs.server.bean(Receivers.class).poll();
+            sqs.server.bean(ReceiverRegistry.class).poll();
             sqs.send(queue, "z");
-            assertThat(sqs.server.bean(Receivers.class).waiting()).isZero();
+            assertThat(sqs.server.bean(ReceiverRegistry.class).waiting()).isZero();
         });
     }
 
@@ -225,7 +225,7 @@ class LongPollIT {
     }
 
     private static void awaitWaiting(int count) {
-        Receivers receivers = sqs.server.bean(Receivers.class);
+        ReceiverRegistry receivers = sqs.server.bean(ReceiverRegistry.class);
         await().until(() -> receivers.waiting() == count);
     }
 }

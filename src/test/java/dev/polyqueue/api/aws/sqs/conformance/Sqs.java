@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.polyqueue.engine.time.Clocks;
+import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.time.Duration;
@@ -154,7 +154,7 @@ final class Sqs {
 
     /** Moves the clock of the account forward. */
     void advanceClock(Duration time) {
-        server.bean(Clocks.class).advance(account, time);
+        server.bean(ClockRegistry.class).advance(account, time);
     }
 
     static String nameOf(String queue) {

@@ -9,7 +9,7 @@ import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.error.ErrorShape;
 import dev.polyqueue.api.aws.sqs.SqsErrorShape;
 import dev.polyqueue.api.aws.sqs.SqsValidator;
-import dev.polyqueue.api.aws.sqs.batch.Batch;
+import dev.polyqueue.api.aws.sqs.batch.SqsBatch;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import jakarta.validation.Validation;
@@ -75,6 +75,6 @@ class BatchTest {
                 .map(id -> new SendMessageBatchRequestEntry(id, "x", null, null, null, Map.of(), Map.of()))
                 .toList();
         VALIDATOR.check(new SendMessageBatchRequest("q", entries));
-        new Batch<>(entries, VALIDATOR);
+        new SqsBatch<>(entries, VALIDATOR);
     }
 }

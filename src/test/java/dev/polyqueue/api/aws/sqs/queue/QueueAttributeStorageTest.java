@@ -4,7 +4,7 @@ import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.DEDUPLICATION_SCOPE
 import static dev.polyqueue.api.aws.sqs.queue.QueueAttribute.FIFO_THROUGHPUT_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.aws.Owners;
+import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
@@ -69,7 +69,7 @@ class QueueAttributeStorageTest {
         QueueDefinition created = QueueAttributes.newQueue(QueueKind.FIFO, checked, Map.of());
         QueueDefinition updated = change(DEFAULTS, checked);
         QueueDefinition updatedAgain = change(updated, Map.of());
-        QueueDefinition withoutOwner = updated.withAttributes(Owners.remove(updated.attributes()));
+        QueueDefinition withoutOwner = updated.withAttributes(OwnerResolver.remove(updated.attributes()));
 
         for (QueueDefinition definition : List.of(created, updated, updatedAgain, withoutOwner)) {
             assertThat(QueueAttributes.of(queue(definition))).containsEntry(attribute, sample(attribute));

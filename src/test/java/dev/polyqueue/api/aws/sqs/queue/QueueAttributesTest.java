@@ -52,7 +52,7 @@ class QueueAttributesTest {
                         1_048_576,
                         null,
                         DeduplicationScope.QUEUE,
-                        Bucketing.NONE));
+                        Bucketing.RECEIVE_STATE));
     }
 
     @Test
@@ -85,7 +85,7 @@ class QueueAttributesTest {
                         2048,
                         new Redrive("dead", 42),
                         DeduplicationScope.QUEUE,
-                        Bucketing.NONE));
+                        Bucketing.RECEIVE_STATE));
         assertThat(shown())
                 .containsEntry("DelaySeconds", "5")
                 .containsEntry(

@@ -91,7 +91,8 @@ class SignatureTest {
 
     private static boolean isValid(String host, @Nullable String query, String form, Map<String, String> headers) {
         byte[] body = form.getBytes(StandardCharsets.UTF_8);
-        return Signature.of(new SignedRequest("POST", host, "/", Parameters.parse(query, body), headers::get, body))
+        return Signature.of(new SignedManagementRequest(
+                        "POST", host, "/", Parameters.parse(query, body), headers::get, body))
                 .isMadeWith("SECRET");
     }
 }

@@ -1,0 +1,202 @@
+package dev.polyqueue.admin.console.message;
+
+import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.engine.message.Attributes.Attribute;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Map.Entry;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects messages by the parameters of a request, in two stages: the database finds candidates by their stored text,
+ * which is fast, and a predicate then checks the decoded candidates.
+ *
+ * @param criteria selects the candidates
+ * @param exact checks a candidate
+ * @param needsBody whether that check needs the whole body
+ * @param searched the text for which lists show an excerpt; null if the body is not searched
+ * @param fields the paths of the JSON fields that lists show
+ */
+public record ConsoleMessageFilter(
+        SearchCriteria criteria,
+        Predicate<Message> exact,
+        boolean needsBody,
+        @Nullable TextSearch searched,
+        List<String> fields) {
+
+    private static final Set<String> OPTIONS = Set.of(
+            "api",
+            "account",
+            "region",
+            "group",
+            "state",
+            "order",
+            "after",
+            "limit",
+            "field",
+            "search",
+            "bodyContains",
+            "messageGroup",
+            "source",
+            "sentAfter",
+            "sentBefore");
+
+    private static final String FIELD = "body.";
+    private static final String ATTRIBUTE = "attribute.";
+    private static final String WITHOUT = "withoutAttribute";
+    private static final String WITHOUT_SOURCE = "withoutSource";
+
+    /** Matches texts that no JSON writer escapes, so the database can search for them literally. */
+    private static final Pattern NEVER_ESCAPED = Pattern.compile("[A-Za-z0-9 _.:@-]+");
+
+    /** Large enough for most envelopes, which can be decoded only if they are complete. */
+    private static final int PREVIEW_BYTES = 16 << 10;
+
+    private static final int MAX_FIELDS = 10;
+
+    private static final int ALL_BYTES = 1 << 28;
+
+    /**
+     * @param api the API of the queue, which knows the format of message IDs
+     * @throws InvalidRequestException if a parameter is unknown or invalid
+     */
+    public static ConsoleMessageFilter of(Map<String, String> parameters, QueueAdminAdapter api) {
+        String inBody = parameters.getOrDefault("bodyContains", "");
+        String inAttributes = "";
+        boolean needsBody = false;
+        TextSearch searched = null;
+        Predicate<Message> exact = message -> true;
+        if (!inBody.isEmpty()) {
+            TextSearch part = TextSearch.exactly(inBody);
+            exact = message -> part.isIn(message.body());
+            searched = part;
+            needsBody = true;
+        }
+        for (Entry<String, String> parameter : parameters.entrySet()) {
+            String name = parameter.getKey();
+            String value = parameter.getValue();
+            if (name.startsWith(FIELD)) {
+                String path = name.substring(FIELD.length());
+                exact = exact.and(
+                        message -> MessageBodies.fields(message.body(), path).contains(value));
+                searched = TextSearch.exactly(value);
+                inBody = inBody.isEmpty() && NEVER_ESCAPED.matcher(value).matches() ? value : inBody;
+                needsBody = true;
+            } else if (name.startsWith(ATTRIBUTE)) {
+                String attribute = name.substring(ATTRIBUTE.length());
+                exact = exact.and(message -> value.equals(attribute(message, attribute)));
+                inAttributes = value.isEmpty() ? attribute : value;
+            } else if (name.equals(WITHOUT)) {
+                exact = exact.and(message -> attribute(message, value) == null);
+            } else if (name.equals(WITHOUT_SOURCE)) {
+                exact = exact.and(message -> !value.equals("true") || message.deadLetterSource() == null);
+            } else if (!OPTIONS.contains(name)) {
+                throw new InvalidRequestException("There is no parameter " + name
+                        + ". Messages are selected by search, state, sentAfter, sentBefore, messageGroup, source, bodyContains,"
+                        + " body.<field>, attribute.<name>, withoutAttribute and withoutSource");
+            }
+        }
+        String messageGroup = parameters.getOrDefault("messageGroup", "");
+        if (!messageGroup.isEmpty()) { // the database filters by message group only in FIFO queues
+            exact = exact.and(message -> messageGroup.equals(MessageView.messageGroup(message)));
+        }
+        String search = parameters.getOrDefault("search", "").strip();
+        List<Long> ids = search.isEmpty() ? List.of() : api.idsOf(search);
+        if (!search.isEmpty()) {
+            TextSearch text = TextSearch.ignoringCase(search);
+            exact = exact.and(message -> ids.contains(message.id()) || text.isIn(message.body()));
+            searched = text;
+            needsBody = true;
+        }
+        List<String> fields = fields(parameters.getOrDefault("field", ""));
+        SearchCriteria criteria = new SearchCriteria(
+                state(parameters.get("state")),
+                order(parameters.get("order")),
+                search,
+                ids,
+                inBody,
+                inAttributes,
+                messageGroup,
+                parameters.getOrDefault("source", ""),
+                time("sentAfter", parameters.get("sentAfter"), 0),
+                time("sentBefore", parameters.get("sentBefore"), Long.MAX_VALUE),
+                needsBody || !fields.isEmpty() ? ALL_BYTES : PREVIEW_BYTES);
+        return new ConsoleMessageFilter(criteria, exact, needsBody, searched, fields);
+    }
+
+    /**
+     * Returns a filter for the same messages in another order.
+     *
+     * @param bodies whether to read the bodies even if the filter does not need them
+     */
+    public ConsoleMessageFilter withOrder(SearchOrder order, boolean bodies) {
+        SearchCriteria other = new SearchCriteria(
+                criteria.state(),
+                order,
+                criteria.text(),
+                criteria.ids(),
+                criteria.inBody(),
+                criteria.inAttributes(),
+                criteria.messageGroup(),
+                criteria.source(),
+                criteria.sentFrom(),
+                criteria.sentUntil(),
+                bodies || needsBody ? ALL_BYTES : 0);
+        return new ConsoleMessageFilter(other, exact, needsBody, searched, fields);
+    }
+
+    /** The text of an attribute; null if there is none. */
+    static @Nullable String attribute(Message message, String name) {
+        Attribute attribute = message.attributes().find(name);
+        return attribute == null ? null : attribute.textOrBase64();
+    }
+
+    public static List<String> fields(String paths) {
+        List<String> fields = paths.isEmpty() ? List.of() : List.of(paths.split(","));
+        if (fields.size() > MAX_FIELDS) {
+            throw new InvalidRequestException("field must have at most " + MAX_FIELDS + " paths, not " + fields.size());
+        }
+        return fields;
+    }
+
+    private static MessageState state(@Nullable String name) {
+        return switch (name == null ? "" : name) {
+            case "" -> MessageState.ANY;
+            case "visible" -> MessageState.VISIBLE;
+            case "inFlight" -> MessageState.IN_FLIGHT;
+            case "delayed" -> MessageState.DELAYED;
+            default -> throw new InvalidRequestException("state must be visible, inFlight or delayed, not " + name);
+        };
+    }
+
+    private static SearchOrder order(@Nullable String order) {
+        return switch (order == null ? "" : order) {
+            case "", "newest" -> SearchOrder.LAST_SENT_FIRST;
+            case "oldest" -> SearchOrder.FIRST_SENT_FIRST;
+            default -> throw new InvalidRequestException("order must be newest or oldest, not " + order);
+        };
+    }
+
+    private static long time(String name, @Nullable String text, long otherwise) {
+        if (text == null || text.isEmpty()) {
+            return otherwise;
+        }
+        try {
+            return OffsetDateTime.parse(text).toInstant().toEpochMilli();
+        } catch (DateTimeParseException notATime) {
+            throw new InvalidRequestException(name + " must be a time such as " + Instant.EPOCH + ", not " + text);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.polyqueue.admin.testtools.account;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
+import dev.polyqueue.admin.testtools.fault.FaultRegistry;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.ReceiverRegistry;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.topic.Dispatcher;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Waits until the consumers of some accounts have nothing left to do. */
+@Component
+@ConditionalOnTestTools
+public final class IdleAccountWaiter {
+
+    private static final Duration QUIET = Duration.ofMillis(200);
+
+    /** The time between two looks at an account. */
+    public static final Duration POLL = Duration.ofMillis(40);
+
+    private final QueueService queues;
+    private final MessageService messages;
+    private final ReceiverRegistry receivers;
+    private final Dispatcher pushes;
+    private final FaultRegistry faults;
+    private final UnfinishedWork unfinished;
+    private final DatabaseBulkhead database;
+
+    IdleAccountWaiter(
+            QueueService queues,
+            MessageService messages,
+            ReceiverRegistry receivers,
+            Dispatcher pushes,
+            FaultRegistry faults,
+            UnfinishedWork unfinished,
+            DatabaseBulkhead database) {
+        this.queues = queues;
+        this.messages = messages;
+        this.receivers = receivers;
+        this.pushes = pushes;
+        this.faults = faults;
+        this.unfinished = unfinished;
+        this.database = database;
+    }
+
+    /**
+     * Waits until no message, push or fault-delayed request is in flight. Returns 0, or the number still in flight when the time is up.
+     */
+    long awaitNothingInFlight(Set<String> accounts, Duration atMost) {
+        Deadline deadline = Deadline.after(atMost);
+        long inFlight = countInFlight(accounts);
+        while (inFlight > 0 && !deadline.hasPassed()) {
+            Deadline.after(POLL).await();
+            inFlight = countInFlight(accounts);
+        }
+        return inFlight;
+    }
+
+    /** How a wait for quiet accounts has ended. */
+    public enum Outcome {
+        QUIET,
+        /** Work is left, but no message has been received or finished for a while, for example because a handler has failed. */
+        STALLED,
+        /** Messages were still being received or finished when the time was up. */
+        BUSY
+    }
+
+    /**
+     * Starts to watch accounts. They are quiet once they have had no {@link UnfinishedWork}, and no push or fault-delayed request in progress, for 200 ms.
+     *
+     * @param maxIdle they have stalled when no message has been received or finished for this long
+     * @param wait see {@link DatabaseBulkhead#query}
+     * @return looks at the accounts, at most every {@link #POLL}; in between, it reports {@code BUSY}
+     */
+    public Supplier<Outcome> watch(Set<String> accounts, Duration maxIdle, Deadline wait) {
+        QuietPeriod period = new QuietPeriod(accounts);
+        return () -> period.look(maxIdle, wait);
+    }
+
+    /** Counts the {@link UnfinishedWork}, without overlooking a message that moves meanwhile. */
+    public long countWorkLeft(Set<String> accounts) {
+        Deadline now = Deadline.after(Duration.ZERO);
+        return confirmingZero(() -> unfinished.count(accounts, now), () -> deliveries(accounts));
+    }
+
+    /**
+     * A count takes one query for each queue and topic, so it misses a message that moves to one that it has passed.
+     * The next count finds that message, unless it has been delivered by then.
+     */
+    static long confirmingZero(LongSupplier count, LongSupplier deliveries) {
+        long before = deliveries.getAsLong();
+        long first = count.getAsLong();
+        return first > 0 ? first : Math.max(count.getAsLong(), deliveries.getAsLong() - before);
+    }
+
+    private long deliveries(Set<String> accounts) {
+        return accounts.stream().mapToLong(receivers::deliveries).sum();
+    }
+
+    /** Tracks how long consecutive checks have found no work. */
+    private final class QuietPeriod {
+
+        private final Set<String> accounts;
+
+        /** The {@link System#nanoTime} when the quiet period began; null if the last check found work. */
+        private @Nullable Long since;
+
+        private long deliveries;
+        private long lastWork;
+        private Deadline nextLook = Deadline.after(Duration.ZERO);
+
+        /** When the wait began, or when a check last found that a message had been received or finished. */
+        private long busyAt = System.nanoTime();
+
+        QuietPeriod(Set<String> accounts) {
+            this.accounts = accounts;
+            this.deliveries = deliveries(accounts);
+        }
+
+        Outcome look(Duration maxIdle, Deadline wait) {
+            if (!nextLook.hasPassed() && !wait.hasPassed()) {
+                return Outcome.BUSY;
+            }
+            boolean isQuiet = isLongEnough(wait);
+            nextLook = Deadline.after(POLL);
+            if (isQuiet) {
+                return Outcome.QUIET;
+            }
+            return System.nanoTime() - busyAt >= maxIdle.toNanos() ? Outcome.STALLED : Outcome.BUSY;
+        }
+
+        private boolean isLongEnough(Deadline wait) {
+            long startedAt = System.nanoTime();
+            long inProgress = countInProgress(accounts);
+            long work = unfinished.count(accounts, wait);
+            long before = deliveries; // a message can be received and deleted between two checks
+            deliveries = deliveries(accounts);
+            if (deliveries != before || work < lastWork) {
+                busyAt = System.nanoTime();
+            }
+            lastWork = work;
+            if (work + inProgress > 0) {
+                since = null;
+            } else if (since == null || deliveries != before) {
+                since = System.nanoTime();
+            }
+            return since != null && startedAt - since >= QUIET.toNanos();
+        }
+    }
+
+    /** Counts the pushes and the fault-delayed requests that are in progress. */
+    private long countInProgress(Set<String> accounts) {
+        return accounts.stream().mapToLong(pushes::inProgress).sum() + faults.countDelayedRequests(accounts);
+    }
+
+    private long countInFlight(Set<String> accounts) {
+        long total = countInProgress(accounts);
+        for (String account : accounts) {
+            for (Queue queue : database.call(() -> queues.ofAccount(account))) {
+                for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
+                    // One query at a time, so that an account with many queues does not crowd out the others.
+                    total += database.call(() -> messages.countInFlight(queue, consumerGroup));
+                }
+            }
+        }
+        return total;
+    }
+}

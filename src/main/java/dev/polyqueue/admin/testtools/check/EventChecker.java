@@ -1,0 +1,179 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
+import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.admin.testtools.history.EventCursor;
+import dev.polyqueue.admin.testtools.history.EventSource;
+import dev.polyqueue.admin.testtools.history.EventType;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageEvent;
+import dev.polyqueue.engine.concurrent.Deadline;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/** Lists events, and checks how many there are. */
+@Service
+@ConditionalOnTestTools
+class EventChecker {
+
+    private static final String INCOMPLETE = FailureTexts.dropped("events");
+
+    private final History history;
+    private final SourceFinder finder;
+    private final CountedWait countedWait;
+    private final WrongAccountDetector wrongAccount;
+    private final MessageDescriber describer;
+    private final DatabaseBulkhead database;
+
+    EventChecker(
+            History history,
+            SourceFinder finder,
+            CountedWait countedWait,
+            WrongAccountDetector wrongAccount,
+            MessageDescriber describer,
+            DatabaseBulkhead database) {
+        this.history = history;
+        this.finder = finder;
+        this.countedWait = countedWait;
+        this.wrongAccount = wrongAccount;
+        this.describer = describer;
+        this.database = database;
+    }
+
+    /** @param cursor the event number up to which the history was examined */
+    record Found(List<MessageEvent> events, long cursor) {}
+
+    /**
+     * Returns the selected events once their count is as expected. Fails with {@link CheckFailedException} if it
+     * is not, or if the check is meaningless because it could never fail.
+     *
+     * @param after the event number after which to count; null for the last reset
+     */
+    Found check(Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
+        history.checkCursor(after);
+        Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
+        database.query(Deadline.after(expected.maxWait()), check::findSources); // refuses an ambiguous name at once
+        Optional<Objection> objection = countedWait.await(accounts, expected, check::count);
+        return !expected.isExact() && check.hasEnough() ? check.result() : check.conclude(objection);
+    }
+
+    private final class Check {
+
+        private final Set<String> accounts;
+        private final EventCursor cursor;
+        private final EventFilter filter;
+        private final ExpectedCount expected;
+        private final List<MessageEvent> selected = new ArrayList<>();
+
+        /** Whether the queue or topic has had any event. If so, it counts as known even if it was deleted since. */
+        private boolean sourceHasEvents;
+
+        Check(Set<String> accounts, EventCursor cursor, EventFilter filter, ExpectedCount expected) {
+            this.accounts = accounts;
+            this.cursor = cursor;
+            this.filter = filter;
+            this.expected = expected;
+        }
+
+        /** Also moves their due dead letters, so that those have their events. */
+        List<EventSource> findSources() {
+            List<EventSource> found = finder.find(accounts, filter.sources());
+            finder.moveDueDeadLetters(found);
+            return found;
+        }
+
+        int count() {
+            for (MessageEvent event : cursor.next()) {
+                sourceHasEvents = sourceHasEvents || filter.selectsSource(event.source());
+                if (event.takesBackReceive()) {
+                    unselectReceive(event);
+                }
+                if (filter.selects(event)) {
+                    selected.add(filter.narrow(event));
+                }
+            }
+            return selected.size();
+        }
+
+        private void unselectReceive(MessageEvent release) {
+            for (int i = selected.size() - 1; i >= 0; i--) {
+                MessageEvent earlier = selected.get(i);
+                if (earlier.type() == EventType.RECEIVED
+                        && earlier.message().equals(release.message())
+                        && earlier.source().identity().equals(release.source().identity())) {
+                    selected.remove(i);
+                    return;
+                }
+            }
+        }
+
+        boolean hasEnough() {
+            return sourceHasEvents && expected.isMetBy(selected.size());
+        }
+
+        Found result() {
+            return new Found(List.copyOf(selected), cursor.position());
+        }
+
+        Found conclude(Optional<Objection> objection) {
+            List<EventSource> sources = database.query(this::findSources);
+            count();
+            if (sources.isEmpty() && !sourceHasEvents) {
+                sources = database.query(
+                        () -> finder.require(accounts, filter.sources(), expected.count() > 0 ? 408 : 409));
+            }
+            return verdict(sources, objection);
+        }
+
+        private Found verdict(List<EventSource> sources, Optional<Objection> objection) {
+            boolean isCheck = expected.isExact() || expected.count() > 0;
+            if (isCheck && selected.isEmpty() && filter.selectsOnly(EventType.DEAD_LETTERED)) {
+                checkDeadLetterQueue(sources);
+            }
+            if (!expected.isMetBy(selected.size())) {
+                String text = new EventExplanation(filter, sources, expected, describer).of(selected, cursor.all());
+                throw selected.size() > expected.count()
+                        ? CheckFailedException.conflict("UnexpectedEvent", text, accounts)
+                        : CheckFailedException.timeout(
+                                cursor.isIncomplete() ? text + "\n" + INCOMPLETE : text, accounts);
+            }
+            if (expected.isExact() && cursor.isIncomplete()) {
+                String text = "Cannot count each " + filter.noun() + filter.criteria() + ". " + INCOMPLETE;
+                throw CheckFailedException.conflict("HistoryIncomplete", text, accounts);
+            }
+            String claim = expected.claim(filter.noun(), filter.criteria());
+            if (expected.isNone()) {
+                wrongAccount.refuse(accounts, claim);
+                refuseNearMiss(claim);
+            }
+            objection.ifPresent(reason -> reason.refuse(accounts, claim));
+            return result();
+        }
+
+        /** A check for no message with the ID 42 must not pass merely because the message has the ID "42". */
+        private void refuseNearMiss(String claim) {
+            cursor.all().stream().filter(filter::missesOnlyInForm).findFirst().ifPresent(event -> {
+                String text = "Cannot confirm that " + claim + ", because a message differs only in form:"
+                        + describer.nearMiss(event, filter.differences(event));
+                throw CheckFailedException.conflict("NearMiss", text, accounts);
+            });
+        }
+
+        private void checkDeadLetterQueue(List<EventSource> sources) {
+            if (filter.sources().isAboutQueues()
+                    && !sources.isEmpty()
+                    && database.query(() -> sources.stream().noneMatch(finder::hasDeadLetterQueue))) {
+                throw CheckFailedException.conflict(
+                        "NoDeadLetterQueue",
+                        "There can be no deadLettered event" + filter.sources() + ", which has no dead-letter queue."
+                                + " In a dead-letter queue, the arrival of a message is a sent event.",
+                        accounts);
+            }
+        }
+    }
+}

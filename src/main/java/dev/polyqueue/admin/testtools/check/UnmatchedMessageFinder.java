@@ -1,0 +1,61 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.admin.testtools.history.EventType;
+import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.admin.testtools.history.MessageEvent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds the messages that no consumer group, function or subscription got. It reads the history on demand, so that no sender
+ * waits while a filter is explained.
+ */
+@Component
+@ConditionalOnTestTools
+final class UnmatchedMessageFinder {
+
+    private static final int MAX_SOURCES = 10;
+
+    private final History history;
+    private final MessageDescriber describer;
+
+    UnmatchedMessageFinder(History history, MessageDescriber describer) {
+        this.history = history;
+        this.describer = describer;
+    }
+
+    /** Returns one example since the last reset for each queue and topic: the first near miss, or else the first. */
+    List<MessageEvent> examples(Set<String> accounts) {
+        return history.sinceReset(accounts).stream()
+                .filter(UnmatchedMessageFinder::isUnmatched)
+                .collect(Collectors.groupingBy(
+                        UnmatchedMessageFinder::queueOrTopic, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .limit(MAX_SOURCES)
+                .map(events ->
+                        describer.nearFilterMisses(events.stream()).findFirst().orElse(events.get(0)))
+                .toList();
+    }
+
+    /** A topic without subscriptions skips nothing, and is usual in the test of a producer. */
+    private static boolean isUnmatched(MessageEvent event) {
+        return event.source() instanceof InTopic in
+                ? event.isNotSelected()
+                        && in.subscriptions().size()
+                                == in.topic().subscriptions().size()
+                : event.type() == EventType.DROPPED;
+    }
+
+    private static Object queueOrTopic(MessageEvent event) {
+        return event.source() instanceof InQueue in
+                ? in.queue().key()
+                : ((InTopic) event.source()).topic().key();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.polyqueue.api.aws.lambda;
+
+import dev.polyqueue.engine.function.FunctionDefinition;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.function.Functions;
+import dev.polyqueue.engine.function.RemoteFunction;
+import dev.polyqueue.platform.push.HttpAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/** Finds the endpoints of functions (contract sections 1 and 2.3). */
+@Component
+public class EndpointResolver {
+
+    /** Completes "must ..." for a text that {@link #isValid} refuses. */
+    public static final String RULE = "be an HTTP or HTTPS URL without a query, such as http://localhost:3001";
+
+    /** The longest timeout of a function, which is also the default. */
+    public static final Duration MAX_TIMEOUT = Duration.ofSeconds(900);
+
+    /** The highest concurrency that can be declared. */
+    public static final int MAX_CONCURRENCY = 1_000;
+
+    private static final int DEFAULT_CONCURRENCY = 5;
+
+    /** A URL that ends in this is used as it is. */
+    public static final String INVOCATIONS = "/invocations";
+
+    /** The only path of the Runtime Interface Emulator, which a second request at a time crashes. */
+    private static final String EMULATOR_PATH = "/functions/function" + INVOCATIONS;
+
+    /** The lowest declared concurrency of each URL, and the functions from which it was computed. */
+    private record Limits(Functions functions, Map<String, Integer> byUrl) {}
+
+    private final FunctionRegistry registry;
+    private final LambdaSettings settings;
+    private volatile @Nullable Limits limits;
+
+    EndpointResolver(FunctionRegistry registry, LambdaSettings settings) {
+        this.registry = registry;
+        this.settings = settings;
+    }
+
+    /** Whether the text can be the endpoint of a function. */
+    public static boolean isValid(String endpoint) {
+        return HttpAddress.of(endpoint)
+                .filter(address ->
+                        address.url().getRawQuery() == null && address.url().getRawFragment() == null)
+                .isPresent();
+    }
+
+    /**
+     * The endpoint of a function, which need not be declared; empty if it has none. Answers from memory, like
+     * {@link FunctionRegistry#current}.
+     *
+     * @param function has a valid name
+     */
+    public Optional<Endpoint> find(FunctionKey function) {
+        Functions functions = registry.current();
+        FunctionDefinition definition = functions.definition(function);
+        return url(function, definition)
+                .map(url -> new Endpoint(
+                        function,
+                        URI.create(url),
+                        limits(functions).getOrDefault(url, url.endsWith(EMULATOR_PATH) ? 1 : DEFAULT_CONCURRENCY),
+                        Objects.requireNonNullElse(definition.timeout(), MAX_TIMEOUT),
+                        definition.allowEmptyAnswer()));
+    }
+
+    private Optional<String> url(FunctionKey function, FunctionDefinition definition) {
+        return Optional.ofNullable(definition.endpoint())
+                .or(() -> Optional.ofNullable(settings.endpoint()))
+                .map(endpoint -> StringUtils.trimTrailingCharacter(endpoint, '/'))
+                .map(endpoint -> endpoint.endsWith(INVOCATIONS)
+                        ? endpoint
+                        : endpoint + "/2015-03-31/functions/" + function.name() + INVOCATIONS);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the registry makes a new object for each change
+    private Map<String, Integer> limits(Functions functions) {
+        Limits known = limits;
+        if (known != null && known.functions() == functions) {
+            return known.byUrl();
+        }
+        Map<String, Integer> byUrl = new HashMap<>();
+        for (RemoteFunction function : functions.byKey().values()) {
+            Integer declared = function.definition().concurrency();
+            if (declared != null) {
+                url(function.key(), function.definition()).ifPresent(url -> byUrl.merge(url, declared, Math::min));
+            }
+        }
+        limits = new Limits(functions, byUrl);
+        return byUrl;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.polyqueue.api.mns.message;
+
+import dev.polyqueue.api.mns.Ids;
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptHandleCodec;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settled.Outcome;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.ClockRegistry;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.springframework.stereotype.Component;
+
+/** Reads and writes receipt handles, and deletes messages or changes their visibility by them. */
+@Component
+class MnsReceiptProcessor {
+
+    /** The format of a handle. The service's older handles start with a number instead of the message ID. */
+    private static final Pattern FORM = Pattern.compile("(?:[0-9]+|[0-9A-F]{32})-([A-Za-z0-9_=+/-]+)");
+
+    private final MessageService messages;
+    private final ReceiptHandleCodec handleCodec;
+    private final ClockRegistry clocks;
+    private final boolean strict;
+
+    MnsReceiptProcessor(
+            MessageService messages, ReceiptHandleCodec handleCodec, ClockRegistry clocks, MnsSettings settings) {
+        this.messages = messages;
+        this.handleCodec = handleCodec;
+        this.clocks = clocks;
+        this.strict = settings.strictHandles();
+    }
+
+    /**
+     * Returns the receipt handle: the ID of the message, a hyphen and padded, URL-safe Base64 (contract section 3.2).
+     */
+    String handle(Receipt receipt) {
+        String encoded = handleCodec.encode(receipt);
+        return Ids.ofMessage(receipt.id()) + "-" + encoded + "=".repeat(Math.floorMod(-encoded.length(), 4));
+    }
+
+    /**
+     * Reads a receipt handle. It expires when the visibility timeout that it was issued for ends.
+     *
+     * @throws MnsException if the handle is malformed, expired or not from this server
+     */
+    Receipt read(Queue queue, String handle) {
+        Matcher form = FORM.matcher(handle);
+        if (!form.matches()) {
+            throw MnsErrors.receiptHandle();
+        }
+        return handleCodec
+                .decode(form.group(1))
+                .filter(receipt -> handle.startsWith(Ids.ofMessage(receipt.id())))
+                .filter(receipt -> receipt.visibleAt() > clocks.now(queue.account()))
+                .orElseThrow(MnsErrors::noMessage);
+    }
+
+    CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts) {
+        return settle(receipts, (items, rule) -> messages.delete(queue, items, rule));
+    }
+
+    CompletableFuture<List<Settled>> changeVisibility(Queue queue, List<VisibilityChange> changes) {
+        return settle(changes, (items, rule) -> messages.changeVisibility(queue, items, rule));
+    }
+
+    /**
+     * Applies an operation by receipt. Unless handles are strict, a message's earlier receipts remain valid until they
+     * expire or it is received again (contract section 3.10). They are accepted only in a second pass, so that only one
+     * of several requests with the same receipt succeeds.
+     */
+    private <T> CompletableFuture<List<Settled>> settle(
+            List<T> items, BiFunction<List<T>, ReceiptRule, CompletableFuture<List<Settled>>> operation) {
+        CompletableFuture<List<Settled>> first = operation.apply(items, ReceiptRule.ONCE);
+        if (strict) {
+            return first;
+        }
+        return first.thenCompose(settled -> {
+            List<T> failed = IntStream.range(0, settled.size())
+                    .filter(i -> settled.get(i).outcome() != Outcome.DONE)
+                    .mapToObj(items::get)
+                    .toList();
+            if (failed.isEmpty()) {
+                return first;
+            }
+            return operation.apply(failed, ReceiptRule.LATEST).thenApply(again -> {
+                Iterator<Settled> next = again.iterator();
+                return settled.stream()
+                        .map(result -> result.outcome() == Outcome.DONE ? result : next.next())
+                        .toList();
+            });
+        });
+    }
+}

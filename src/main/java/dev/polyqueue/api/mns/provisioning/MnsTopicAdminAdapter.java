@@ -1,0 +1,116 @@
+package dev.polyqueue.api.mns.provisioning;
+
+import dev.polyqueue.api.SubscriptionDescription;
+import dev.polyqueue.api.TopicAdminAdapter;
+import dev.polyqueue.api.TopicMessage;
+import dev.polyqueue.api.mns.MnsSettings;
+import dev.polyqueue.api.mns.description.OutgoingMessages;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
+import dev.polyqueue.api.mns.subscription.SubscribeRequest;
+import dev.polyqueue.api.mns.subscription.SubscriptionDlqPolicy;
+import dev.polyqueue.api.mns.topic.MnsTopicService;
+import dev.polyqueue.api.mns.topic.PublishMessageRequest;
+import dev.polyqueue.api.mns.topic.PublishMessageResponse;
+import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.api.mns.xml.XmlBinder;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.RequestDeclaration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.stereotype.Service;
+
+/** Describes and changes MNS topics and subscriptions for the console, with the readers of queue files. */
+@Service
+class MnsTopicAdminAdapter implements TopicAdminAdapter {
+
+    private final MnsSettings settings;
+    private final RequestReader requests;
+    private final MnsTopicService topics;
+    private final MnsSubscriptionService subscriptions;
+
+    MnsTopicAdminAdapter(
+            MnsSettings settings,
+            RequestReader requests,
+            MnsTopicService topics,
+            MnsSubscriptionService subscriptions) {
+        this.settings = settings;
+        this.requests = requests;
+        this.topics = topics;
+        this.subscriptions = subscriptions;
+    }
+
+    @Override
+    public Api api() {
+        return Api.MNS;
+    }
+
+    @Override
+    public TopicKey createTopic(Account owner, Map<String, ?> body) {
+        DeclaredTopic topic = new RequestDeclaration(body)
+                .ownedBy(owner)
+                .withoutNested(DeclaredTopic.SUBSCRIPTIONS)
+                .read((value, problems) ->
+                        DeclaredTopic.read(value, settings, AccountMapping.AS_DECLARED, requests, problems));
+        topics.create(topic.key(), topic.attributes(), topic.definition().tags());
+        return topic.key();
+    }
+
+    @Override
+    public SubscriptionDescription describe(Topic topic, Subscription subscription) {
+        return new SubscriptionDescription(
+                subscription.name(),
+                subscription.endpoint().address(),
+                subscription.format(),
+                subscription.definition().tag(),
+                false,
+                null,
+                XmlBinder.texts(SubscribeRequest.of(subscription)));
+    }
+
+    @Override
+    public void subscribe(Topic topic, Map<String, ?> body) {
+        DeclaredSubscription subscription = new RequestDeclaration(body)
+                .read((value, problems) -> DeclaredSubscription.read(value, topic.key(), requests, problems));
+        subscriptions.subscribe(topic.key(), subscription.draft());
+    }
+
+    @Override
+    public void change(Topic topic, Subscription subscription, Map<String, ?> body) {
+        DeclaredSubscription.Changes changes = new RequestDeclaration(body)
+                .unchangeable(SectionReader.NAME, DeclaredSubscription.ENDPOINT, DeclaredSubscription.FORMAT)
+                .read((value, problems) -> DeclaredSubscription.readChanges(value, requests, problems));
+        SubscriptionDlqPolicy policy = changes.policy();
+        if (policy == null) {
+            subscriptions.setAttributes(topic.key(), subscription.name(), changes.attributes());
+        } else {
+            subscriptions.setAttributes(topic.key(), subscription.name(), changes.attributes(), policy.queue());
+        }
+    }
+
+    @Override
+    public String arn(Topic topic) {
+        TopicKey key = topic.key();
+        return "acs:mns:%s:%s:/topics/%s".formatted(key.region(), key.account(), key.name());
+    }
+
+    @Override
+    public CompletableFuture<String> publish(Topic topic, TopicMessage message, String origin) {
+        try {
+            return topics.publish(
+                            topic,
+                            requests.read(OutgoingMessages.document(message), PublishMessageRequest.class),
+                            Objects.requireNonNullElse(settings.publicBaseUrl(), origin))
+                    .thenApply(PublishMessageResponse::messageId);
+        } catch (MnsException refused) {
+            throw InvalidRequestException.refused(refused.errorCode().status(), refused.code(), refused.getMessage());
+        }
+    }
+}

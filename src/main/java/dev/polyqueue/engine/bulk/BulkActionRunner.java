@@ -1,0 +1,161 @@
+package dev.polyqueue.engine.bulk;
+
+import dev.polyqueue.engine.message.MessageObserver;
+import dev.polyqueue.engine.message.MessageObserver.Moved;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.fifo.MessageGroupKey;
+import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.ConsumerGroup;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.redrive.MessageTransfer;
+import dev.polyqueue.engine.redrive.MoveCandidate;
+import dev.polyqueue.engine.task.DestinationResolver;
+import dev.polyqueue.engine.task.StepContext;
+import dev.polyqueue.engine.transaction.CommitOrder;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Deletes, releases or redrives selected messages, in the caller's transaction. */
+@Component
+class BulkActionRunner {
+
+    private final SelectedMessageRepository selected;
+    private final MessageGroupRepository messageGroups;
+    private final MessageTransfer transfer;
+    private final CommitOrder commitOrder;
+    private final MessageObserver observer;
+
+    BulkActionRunner(
+            SelectedMessageRepository selected,
+            MessageGroupRepository messageGroups,
+            MessageTransfer transfer,
+            CommitOrder commitOrder,
+            MessageObserver observer) {
+        this.selected = selected;
+        this.messageGroups = messageGroups;
+        this.transfer = transfer;
+        this.commitOrder = commitOrder;
+        this.observer = observer;
+    }
+
+    /**
+     * Applies the action to the messages that are unchanged since their selection. May stop early; the result says how
+     * many it has processed.
+     *
+     * @throws dev.polyqueue.engine.QueueChangedException if one of the queues is outdated
+     */
+    BulkStep apply(Selection selection, List<MessagePosition> messages, long now, StepContext context) {
+        Queue queue = selection.queue();
+        DestinationResolver destinations = context.destinations(queue, null);
+        int consumerGroupId = selection.consumerGroup().id();
+        BulkStep step = switch (selection.action()) {
+            case DELETE -> step(messages, selected.delete(queue, consumerGroupId, messages, now));
+            case RELEASE -> step(messages, selected.release(queue, consumerGroupId, messages, now));
+            case REDRIVE ->
+                selection.consumerGroup().isDeadLetterGroup()
+                        ? returnToConsumerGroup(selection, messages, now)
+                        : redrive(queue, messages, destinations, now);
+        };
+        if (!step.done().isEmpty()) {
+            commitOrder.afterCommit(() -> report(selection, step, now));
+            context.wakeAfterCommit(queue, selection.consumerGroup(), now);
+            Optional.ofNullable(selection.consumerGroup().deadLettersOf())
+                    .flatMap(queue::consumerGroup)
+                    .ifPresent(origin -> context.wakeAfterCommit(queue, origin, now));
+            destinations.found().forEach(target -> context.wakeAfterCommit(target, target.primary(), now));
+        }
+        return step;
+    }
+
+    private static BulkStep step(List<MessagePosition> messages, Set<Long> changed) {
+        List<MessagePosition> done = messages.stream()
+                .filter(message -> changed.contains(message.id()))
+                .toList();
+        return new BulkStep(done, List.of(), new BulkResult(done.size(), messages.size() - done.size(), 0));
+    }
+
+    /** Returns messages from a dead-letter group to the consumer group that they came from. */
+    private BulkStep returnToConsumerGroup(Selection selection, List<MessagePosition> messages, long now) {
+        Queue queue = selection.queue();
+        Optional<ConsumerGroup> target =
+                queue.consumerGroup(String.valueOf(selection.consumerGroup().deadLettersOf()));
+        if (target.isEmpty()) {
+            return new BulkStep(List.of(), List.of(), new BulkResult(0, 0, messages.size()));
+        }
+        BulkStep step = step(
+                messages,
+                selected.returnToConsumerGroup(
+                        queue, selection.consumerGroup().id(), target.get().id(), messages, now));
+        List<Moved> moved = step.done().stream()
+                .map(message -> new Moved(message.id(), message.id(), queue, target.get()))
+                .toList();
+        return new BulkStep(step.done(), moved, step.result());
+    }
+
+    /** Processes only the first messages if all of them would be too large for one step. */
+    private BulkStep redrive(Queue queue, List<MessagePosition> messages, DestinationResolver destinations, long now) {
+        if (queue.isFifo()) {
+            messageGroups.lock(messages.stream()
+                    .map(message -> MessageGroupKey.of(queue, message.messageGroup()))
+                    .toList());
+        }
+        List<MoveCandidate> movable = new ArrayList<>();
+        int withoutSource = 0;
+        long bytes = 0;
+        for (MoveCandidate message : transfer.findMovable(queue, messages, now)) {
+            if (destinations.find(message.source()).isEmpty()) {
+                withoutSource++;
+            } else if (!transfer.isTooLarge(message)) {
+                movable.add(message);
+                bytes += message.bytes();
+            }
+        }
+        if (bytes > transfer.maxStepBytes() && messages.size() > 1) {
+            return redrive(queue, messages.subList(0, messages.size() / 2), destinations, now);
+        }
+        movable.sort(Comparator.comparingLong(message -> message.key().id()));
+        List<Moved> moved = transfer.move(queue, movable, destinations, now);
+        Set<Long> done = moved.stream().map(Moved::id).collect(Collectors.toSet());
+        return new BulkStep(
+                messages.stream().filter(message -> done.contains(message.id())).toList(),
+                moved,
+                new BulkResult(moved.size(), messages.size() - moved.size() - withoutSource, withoutSource));
+    }
+
+    private void report(Selection selection, BulkStep step, long now) {
+        Queue queue = selection.queue();
+        List<Receipt> receipts = step.done().stream()
+                .map(message -> new Receipt(
+                        queue.id(),
+                        selection.consumerGroup().id(),
+                        message.bucket(),
+                        message.visibleAt(),
+                        queue.isFifo() ? message.sequence() : message.id(),
+                        0,
+                        now,
+                        now,
+                        queue.isFifo() ? message.messageGroup() : null))
+                .toList();
+        List<Settled> results = Collections.nCopies(receipts.size(), Settled.DONE);
+        switch (selection.action()) {
+            case DELETE -> observer.deleted(queue, receipts, results);
+            case RELEASE ->
+                observer.visibilityChanged(
+                        queue,
+                        receipts.stream()
+                                .map(receipt -> new VisibilityChange(receipt, 0))
+                                .toList(),
+                        results);
+            case REDRIVE -> observer.moved(queue, step.moved());
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package dev.polyqueue.engine.message.fifo;
+
+import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.message.Buckets;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.DeadLetterSink;
+import dev.polyqueue.engine.message.MemoryBudget;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settlement;
+import dev.polyqueue.engine.message.WatermarkCache;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Original;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
+import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Sends, settles and claims the messages of FIFO queues. Results are in the order of the arguments. */
+@Component
+public class FifoMessageProcessor {
+
+    private final FifoDeliveryRepository deliveries;
+    private final MessageGroupRepository messageGroups;
+    private final ActiveConsumerGroupRepository active;
+    private final WatermarkCache watermarks;
+    private final DeadLetterSink deadLetters;
+    private final UniqueIdGenerator ids;
+    private final long maxMessageBytes;
+
+    FifoMessageProcessor(
+            FifoDeliveryRepository deliveries,
+            MessageGroupRepository messageGroups,
+            ActiveConsumerGroupRepository active,
+            WatermarkCache watermarks,
+            DeadLetterSink deadLetters,
+            UniqueIdGenerator ids,
+            MemoryBudget memory) {
+        this.deliveries = deliveries;
+        this.messageGroups = messageGroups;
+        this.active = active;
+        this.watermarks = watermarks;
+        this.deadLetters = deadLetters;
+        this.ids = ids;
+        this.maxMessageBytes = memory.maxMessageBytes();
+    }
+
+    /**
+     * Locks the message groups of everything that the transaction is going to send and settle.
+     *
+     * @param queues the queues of the messages, and others whose settings decided where the messages go
+     * @throws QueueChangedException if one of the queues is outdated; the transaction must then roll back
+     */
+    public MessageGroupLocks lock(List<Queue> queues, List<RoutedMessage> messages, List<Receipt> receipts) {
+        List<MessageGroupKey> appending =
+                messages.stream().map(MessageGroupKey::of).toList();
+        MessageGroupLocks locks = messageGroups.lock(
+                appending, receipts.stream().map(MessageGroupKey::of).toList());
+        if (!messages.stream().allMatch(message -> locks.confirms(message.queue()))) {
+            throw new QueueChangedException();
+        }
+        active.requireCurrent(
+                queues.stream().filter(queue -> !locks.confirms(queue)).toList());
+        return locks;
+    }
+
+    /**
+     * Appends messages to their locked message groups, except duplicates. Must precede other changes of these groups.
+     */
+    public List<SentMessage> send(MessageGroupLocks locks, List<RoutedMessage> messages, Times times) {
+        List<NewFifoDelivery> rows = messages.stream()
+                .map(message -> NewFifoDelivery.sent(
+                        message, ids.next(), times.of(message.queue().account())))
+                .toList();
+        Map<DeduplicationKey, NewFifoDelivery> firsts = new HashMap<>();
+        List<NewFifoDelivery> distinct = new ArrayList<>();
+        for (NewFifoDelivery row : rows) {
+            if (row.deduplicationId() == null || firsts.putIfAbsent(row.deduplicationKey(), row) == null) {
+                distinct.add(row);
+            }
+        }
+        Map<Long, Long> sequences = deliveries.append(locks, distinct);
+
+        Map<DeduplicationKey, Original> originals = new HashMap<>();
+        List<DeduplicationKey> usedBefore = new ArrayList<>();
+        firsts.forEach((key, row) -> {
+            Long sequence = sequences.get(row.id());
+            if (sequence == null) {
+                usedBefore.add(key);
+            } else {
+                originals.put(key, new Original(row.id(), sequence));
+            }
+        });
+        originals.putAll(deliveries.originals(usedBefore));
+        return rows.stream()
+                .map(row -> {
+                    Original original = row.deduplicationId() == null
+                            ? new Original(row.id(), Objects.requireNonNull(sequences.get(row.id())))
+                            : Objects.requireNonNull(originals.get(row.deduplicationKey()));
+                    return new SentMessage(
+                            original.id(), original.sequence(), original.id() != row.id(), false, row.visibleAt());
+                })
+                .toList();
+    }
+
+    /**
+     * Deletes messages of locked message groups or changes their visibility. A receipt is valid only while its receive
+     * keeps the message in flight. Of several changes with the same receipt, the last one counts, or with
+     * {@link ReceiptRule#ONCE} the first.
+     */
+    public List<Settled> settle(List<Settlement> settlements) {
+        Map<Received, Settlement> changes = new HashMap<>();
+        Map<Received, Settlement> deletions = new HashMap<>();
+        Map<MessageGroupKey, Long> times = new HashMap<>();
+        for (Settlement each : settlements) {
+            (each.deletes() ? deletions : changes)
+                    .merge(Received.of(each), each, (first, last) -> isOnce(last) ? first : last);
+            times.put(MessageGroupKey.of(each.receipt()), each.now());
+        }
+        Set<Received> hidden = deliveries.hideInFlight(changes.values(), Settlement::hiddenUntil);
+        Set<Received> deleted = deliveries.deleteInFlight(deletions.values());
+        messageGroups.updateHeads(times.keySet(), group -> Objects.requireNonNull(times.get(group)));
+
+        Map<Settlement, Settled> done = new IdentityHashMap<>();
+        List<FifoKey> missed = new ArrayList<>();
+        for (Settlement each : settlements) {
+            Received received = Received.of(each);
+            if (each.deletes() && deleted.remove(received)) {
+                done.put(each, Settled.DONE);
+            } else if (!each.deletes() && (isOnce(each) ? hidden.remove(received) : hidden.contains(received))) {
+                long until = Objects.requireNonNull(changes.get(received)).hiddenUntil();
+                done.put(each, Settled.moved(each.receipt().hiddenUntil(until)));
+            } else {
+                missed.add(received.key());
+            }
+        }
+        Set<FifoKey> existing = deliveries.existing(missed);
+        return settlements.stream()
+                .map(each -> done.getOrDefault(
+                        each, existing.contains(FifoKey.of(each.receipt())) ? Settled.STALE : Settled.GONE))
+                .toList();
+    }
+
+    private static boolean isOnce(Settlement settlement) {
+        return settlement.rule() == ReceiptRule.ONCE;
+    }
+
+    /** @param maxBytes the most bytes of bodies and attributes to read */
+    public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
+        return new FifoClaim(deliveries, messageGroups, deadLetters, request, now, maxBytes, maxMessageBytes)
+                .run(watermarks.begin(request, Buckets.DEFAULT));
+    }
+}

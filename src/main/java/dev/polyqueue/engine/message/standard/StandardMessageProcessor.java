@@ -1,0 +1,144 @@
+package dev.polyqueue.engine.message.standard;
+
+import dev.polyqueue.engine.message.ClaimBudget;
+import dev.polyqueue.engine.message.ClaimRequest;
+import dev.polyqueue.engine.message.ClaimResult;
+import dev.polyqueue.engine.message.DeadLetterSink;
+import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.PackedAttributes;
+import dev.polyqueue.engine.message.RoutedMessage;
+import dev.polyqueue.engine.message.SentMessage;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.Settlement;
+import dev.polyqueue.engine.message.WatermarkCache;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.LockedDelivery;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.Payload;
+import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.time.ClockRegistry.Times;
+import dev.polyqueue.engine.time.UniqueIdGenerator;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Sends, settles and claims the messages of standard queues. Results are in the order of the arguments. */
+@Component
+public class StandardMessageProcessor {
+
+    private final DeliveryRepository deliveries;
+    private final ActiveConsumerGroupRepository active;
+    private final FairQueueScheduler fairScheduler;
+    private final WatermarkCache watermarks;
+    private final DeadLetterSink deadLetters;
+    private final UniqueIdGenerator ids;
+
+    StandardMessageProcessor(
+            DeliveryRepository deliveries,
+            ActiveConsumerGroupRepository active,
+            FairQueueScheduler fairScheduler,
+            WatermarkCache watermarks,
+            DeadLetterSink deadLetters,
+            UniqueIdGenerator ids) {
+        this.deliveries = deliveries;
+        this.active = active;
+        this.fairScheduler = fairScheduler;
+        this.watermarks = watermarks;
+        this.deadLetters = deadLetters;
+        this.ids = ids;
+    }
+
+    /**
+     * @param queues the queues that must be up to date, so that messages reach all current consumer groups
+     * @throws dev.polyqueue.engine.QueueChangedException if one of them is outdated; the transaction must then roll back
+     */
+    public List<SentMessage> send(Collection<Queue> queues, List<RoutedMessage> messages, Times times) {
+        List<NewDelivery> rows = new ArrayList<>(messages.size());
+        List<Payload> payloads = new ArrayList<>();
+        List<SentMessage> sent = new ArrayList<>(messages.size());
+        for (RoutedMessage routed : messages) {
+            NewMessage message = routed.message();
+            long id = ids.next();
+            long now = times.of(routed.queue().account());
+            if (routed.recipients().size() > 1) {
+                payloads.add(new Payload(
+                        routed.queue().id(), id, PackedAttributes.pack(message.attributes()), message.body()));
+                routed.recipients().forEach(group -> rows.add(NewDelivery.sharingPayload(routed, group, id, now)));
+            } else {
+                routed.recipients().forEach(group -> rows.add(NewDelivery.sent(routed, group, id, now)));
+            }
+            sent.add(new SentMessage(id, 0, false, routed.recipients().isEmpty(), now + message.delayMillis()));
+        }
+        deliveries.insertPayloads(payloads);
+        deliveries.insert(rows);
+        active.requireCurrent(queues);
+        return sent;
+    }
+
+    /** Deletes deliveries or changes their visibility. */
+    public List<Settled> settle(List<Settlement> settlements) {
+        return new StandardSettlement(deliveries, settlements).run();
+    }
+
+    /**
+     * Runs claims. Together they need two statements, unless channels, fair queues, dead letters or expired messages
+     * need more.
+     */
+    public List<ClaimResult> claim(List<ClaimRequest> requests, Times times, ClaimBudget budget) {
+        Map<Integer, Set<Integer>> channels = deliveries.visibleChannels(
+                requests.stream().filter(StandardClaim::takesAnyChannel).toList(), times);
+        List<StandardClaim> claims = requests.stream()
+                .map(request -> new StandardClaim(
+                        deliveries,
+                        fairScheduler,
+                        watermarks,
+                        deadLetters,
+                        request,
+                        channels.getOrDefault(request.consumerGroup().id(), Set.of()),
+                        times.of(request.queue().account()),
+                        budget))
+                .toList();
+        for (List<StandardClaim> next = unfinished(claims); !next.isEmpty(); next = unfinished(claims)) {
+            lockAndClaim(next);
+        }
+        return claims.stream().map(StandardClaim::result).toList();
+    }
+
+    /**
+     * Returns at most one unfinished claim for each consumer group, because {@code SKIP LOCKED} does not skip rows that
+     * the same transaction has locked.
+     */
+    private static List<StandardClaim> unfinished(List<StandardClaim> claims) {
+        Set<Integer> consumerGroups = new HashSet<>();
+        return claims.stream()
+                .filter(claim -> !claim.isDone() && consumerGroups.add(claim.consumerGroupId()))
+                .toList();
+    }
+
+    private void lockAndClaim(List<StandardClaim> claims) {
+        List<BucketSearch> searches =
+                claims.stream().map(StandardClaim::nextSearch).toList();
+        Map<BucketSearch, List<LockedDelivery>> locked = deliveries.lockVisible(searches);
+        List<List<SelectedDelivery>> selected = new ArrayList<>();
+        for (int i = 0; i < claims.size(); i++) {
+            BucketSearch search = searches.get(i);
+            selected.add(claims.get(i).select(search, Objects.requireNonNull(locked.get(search))));
+        }
+        Map<DeliveryId, DeliveryRow> rows =
+                deliveries.claim(selected.stream().flatMap(List::stream).toList());
+        for (int i = 0; i < claims.size(); i++) {
+            claims.get(i).deliver(selected.get(i), rows);
+        }
+    }
+
+    /** Stores and deletes a message that belongs to no queue. */
+    public void probe() {
+        NewDelivery probe = NewDelivery.probe(ids.next());
+        deliveries.insert(List.of(probe));
+        deliveries.delete(List.of(probe.key()));
+    }
+}

@@ -1,0 +1,272 @@
+package dev.polyqueue.engine.topic;
+
+import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
+import dev.polyqueue.engine.topic.Push.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+
+/** Attempts single pushes, either to a local queue or through a {@link PushSender}, and records their outcome. */
+@Component
+final class PushAttemptRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(PushAttemptRunner.class);
+    private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
+
+    /** How long a push waits if the server is overloaded or the database fails. */
+    private static final long UNAVAILABLE_MILLIS = 1_000;
+
+    private final PushService store;
+    private final QueueService queues;
+    private final MessageService messages;
+    private final Map<Provider, PushSender> pushSenders;
+    private final List<PushObserver> observers;
+    private final ClockRegistry clocks;
+    private final Executor lookups;
+
+    /**
+     * @param pushSenders one for each provider that has topics
+     * @param lookups looks up dead-letter queues, which would block the thread that completes an attempt
+     */
+    PushAttemptRunner(
+            PushService store,
+            QueueService queues,
+            MessageService messages,
+            List<PushSender> pushSenders,
+            List<PushObserver> observers,
+            ClockRegistry clocks,
+            @Qualifier("applicationTaskExecutor") Executor lookups) {
+        this.store = store;
+        this.queues = queues;
+        this.messages = messages;
+        this.pushSenders = pushSenders.stream()
+                .collect(Collectors.toUnmodifiableMap(PushSender::provider, pushSender -> pushSender));
+        this.observers = List.copyOf(observers);
+        this.clocks = clocks;
+        this.lookups = lookups;
+    }
+
+    /**
+     * The outcome of an attempt and the next step.
+     *
+     * @param retry the next attempt; null if there is none
+     * @param queue the queue that gets the message when the push ends, or null
+     * @param reason as in {@link PushSender#ended}
+     */
+    record Result(
+            Outcome outcome,
+            @Nullable Retry retry,
+            @Nullable QueueKey queue,
+            @Nullable String reason) {
+
+        static Result delivered(Push push) {
+            return new Result(Outcome.DELIVERED, null, push.topic().queueOf(push.subscription()), null);
+        }
+
+        /** The result when the dead-letter queue is missing or refuses the message. */
+        Result dropped(@Nullable String refusal) {
+            String cause = reason == null ? "" : reason + "; ";
+            return new Result(Outcome.DROPPED, null, null, cause + "cannot dead-letter it: " + refusal);
+        }
+    }
+
+    /**
+     * The next attempt of a push.
+     *
+     * @param dueAt epoch milliseconds
+     * @param failures includes the attempt that has just failed
+     */
+    record Retry(long dueAt, FailureCounts failures) {}
+
+    /** Either a queue that accepts the message, or the reason why there is none. */
+    record Target(@Nullable Queue queue, @Nullable String refusal) {}
+
+    /** Finds the subscribed queue of a push. Blocks for a database round trip if it is not cached. */
+    Target target(Push push, QueueKey key) {
+        return find(key, queue -> pushSender(push).refusal(push, queue));
+    }
+
+    /** Like {@link #target}, for the dead-letter queue. */
+    Target deadLetterTarget(Push push, QueueKey key) {
+        return find(key, queue -> pushSender(push).deadLetterRefusal(push, queue));
+    }
+
+    private Target find(QueueKey key, Function<Queue, Optional<String>> refusal) {
+        Queue queue = queues.find(key).orElse(null);
+        if (queue == null) {
+            return new Target(
+                    null,
+                    "the queue %s does not exist in %s of account %s"
+                            .formatted(key.name(), key.region(), key.account()));
+        }
+        String reason = refusal.apply(queue).orElse(null);
+        return new Target(reason == null ? queue : null, reason);
+    }
+
+    /** See {@link PushSender#maxPerSecond}. */
+    OptionalInt maxPerSecond(Topic topic, Subscription subscription) {
+        return pushSender(topic).maxPerSecond(topic, subscription);
+    }
+
+    /**
+     * Attempts a push. A queue does not get the message until the result is {@link #settle settled}. The future never
+     * fails, but the queue lookup blocks like {@link #target} and may throw.
+     */
+    CompletableFuture<Result> attempt(Push push) {
+        if (push.publication().expiresAt() <= now(push)) {
+            return CompletableFuture.completedFuture(failed(push, "the message has expired"));
+        }
+        QueueKey queue = push.topic().queueOf(push.subscription());
+        if (queue != null) {
+            String refusal = target(push, queue).refusal();
+            return CompletableFuture.completedFuture(refusal == null ? Result.delivered(push) : failed(push, refusal));
+        }
+        return READY.thenCompose(ready -> pushSender(push).send(push))
+                .exceptionally(failure -> {
+                    log.debug(
+                            "Cannot push a message to the subscription {}: {}",
+                            push.subscription().name(),
+                            failure.toString());
+                    return AttemptResult.failed(null);
+                })
+                .thenApply(sent -> switch (sent.status()) {
+                    case ACCEPTED -> new Result(Outcome.DELIVERED, null, null, sent.reason());
+                    case FAILED -> failed(push, sent.reason());
+                    case FAILED_PERMANENTLY -> givenUp(push, sent.reason());
+                    case PROCESSING_FAILED -> processingFailed(push, sent.reason());
+                });
+    }
+
+    /** Returns the result of a failed attempt: a retry if one is left and the message lives until then. */
+    Result failed(Push push, @Nullable String reason) {
+        Retry retry = retry(
+                push,
+                pushSender(push).retryDelayMillis(push),
+                push.failureCounts().plusDeliveryFailure());
+        return retry == null ? givenUp(push, reason) : new Result(Outcome.FAILED, retry, null, reason);
+    }
+
+    private Result processingFailed(Push push, @Nullable String reason) {
+        Retry retry = retry(
+                push,
+                pushSender(push).processingRetryDelayMillis(push),
+                push.failureCounts().plusProcessingFailure());
+        return new Result(retry == null ? Outcome.DROPPED : Outcome.FAILED, retry, null, reason);
+    }
+
+    private @Nullable Retry retry(Push push, OptionalLong pause, FailureCounts failures) {
+        long dueAt = now(push) + pause.orElse(0);
+        return pause.isPresent() && dueAt < push.publication().expiresAt() ? new Retry(dueAt, failures) : null;
+    }
+
+    private static Result givenUp(Push push, @Nullable String reason) {
+        QueueKey target =
+                push.publication().draft().confirmation() ? null : push.topic().deadLetterQueueOf(push.subscription());
+        return new Result(target == null ? Outcome.DROPPED : Outcome.DEAD_LETTERED, null, target, reason);
+    }
+
+    /**
+     * Stores the result of an attempt, in the same commit as the message if a queue gets one. False if the lease was
+     * lost.
+     */
+    CompletableFuture<Boolean> settle(InFlightPush attempt, Result result) {
+        Push push = attempt.push();
+        QueueKey queue = result.queue();
+        if (queue == null) {
+            Retry retry = result.retry();
+            return reported(
+                    push,
+                    result,
+                    retry != null
+                            ? store.postpone(attempt.lease(), retry.failures(), retry.dueAt())
+                            : store.end(attempt.lease()));
+        }
+        Executor executor = result.outcome() == Outcome.DEAD_LETTERED ? lookups : Runnable::run;
+        return READY.thenComposeAsync(ready -> messages.onCurrentQueue(() -> endIn(queue, attempt, result)), executor)
+                .exceptionallyCompose(failure -> {
+                    // The subscriber is not at fault, so no retry is used up. If the commit did succeed, the lease is
+                    // gone and this changes nothing.
+                    log.debug("Cannot push a message to the queue {}: {}", queue.name(), failure.toString());
+                    return store.postpone(attempt.lease(), push.failureCounts(), now(push) + UNAVAILABLE_MILLIS);
+                });
+    }
+
+    private CompletableFuture<Boolean> endIn(QueueKey key, InFlightPush attempt, Result result) {
+        Push push = attempt.push();
+        Target target = result.outcome() == Outcome.DEAD_LETTERED ? deadLetterTarget(push, key) : target(push, key);
+        Queue queue = target.queue();
+        if (queue != null) {
+            PushSender sender = pushSender(push);
+            return reported(push, result, store.end(attempt.lease(), sender.route(queue, sender.write(push, queue))));
+        }
+        if (result.outcome() == Outcome.DELIVERED) { // the queue has been deleted since the attempt
+            return settle(attempt, failed(push, target.refusal()));
+        }
+        return settle(attempt, result.dropped(target.refusal()));
+    }
+
+    private CompletableFuture<Boolean> reported(Push push, Result result, CompletableFuture<Boolean> stored) {
+        return stored.thenApply(settled -> {
+            if (settled) {
+                report(push, result);
+            }
+            return settled;
+        });
+    }
+
+    /** Reports the result of an attempt. */
+    void report(Push push, Result result) {
+        PushSender sender = pushSender(push);
+        Outcome outcome = result.outcome();
+        sender.ended(push, outcome, result.reason());
+        String reason = outcome == Outcome.DELIVERED || result.reason() != null
+                ? result.reason()
+                : sender.latestFailure(push.subscription())
+                        .map(PushSender.Failure::reason)
+                        .orElse(null);
+        observers.forEach(observer -> observer.ended(push, outcome, reason));
+    }
+
+    private long now(Push push) {
+        return clocks.now(push.topic().account());
+    }
+
+    /** Reports a message that was accepted, before its first push. */
+    void reportPublished(Topic topic, Publication publication, List<Subscription> subscriptions) {
+        observers.forEach(observer -> observer.published(topic, publication, subscriptions));
+    }
+
+    /** Reports a message that a FIFO topic dropped as a duplicate. */
+    void reportDeduplicated(Topic topic, long originalId, Publication.Draft draft) {
+        observers.forEach(observer -> observer.deduplicated(topic, originalId, draft));
+    }
+
+    PushSender pushSender(Push push) {
+        return pushSender(push.topic());
+    }
+
+    private PushSender pushSender(Topic topic) {
+        PushSender pushSender = pushSenders.get(topic.key().provider());
+        if (pushSender == null) {
+            throw new IllegalStateException("provider " + topic.key().provider() + " has no push sender");
+        }
+        return pushSender;
+    }
+}

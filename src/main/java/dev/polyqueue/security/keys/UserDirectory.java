@@ -1,0 +1,81 @@
+package dev.polyqueue.security.keys;
+
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Section;
+import dev.polyqueue.platform.yaml.Value;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The users in the keys file. They can change at any time. */
+public final class UserDirectory {
+
+    static final String SECTION = "users";
+
+    private static final String NAME = "name";
+    private static final String PASSWORD_HASH = "passwordHash";
+    private static final String ROLE = "role";
+
+    /** Excludes colons and spaces, which end the name in HTTP Basic and in the audit log. */
+    private static final Pattern VALID_NAME = Pattern.compile("[\\p{L}\\p{N}._@+-]{1,128}");
+
+    /** Limits the cost to 14, at which a check takes about a second. Each step doubles the time. */
+    private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
+
+    private volatile Map<String, UserEntry> current = Map.of();
+
+    public Optional<UserEntry> find(String name) {
+        return Optional.ofNullable(current.get(name));
+    }
+
+    public int count() {
+        return current.size();
+    }
+
+    /** Reads the users from the keys file, and returns an action that activates them. */
+    Runnable read(Section file, Problems problems) {
+        Map<String, UserEntry> users = new HashMap<>();
+        Map<String, Location> locations = new HashMap<>();
+        for (Value item : file.items(SECTION)) {
+            UserEntry user = user(new Section(item, "a user", List.of(NAME, PASSWORD_HASH, ROLE), problems), problems);
+            if (user != null) {
+                Location first = locations.putIfAbsent(user.name(), item.location());
+                if (first != null) {
+                    problems.add(
+                            item.location(),
+                            "the user " + user.name() + " is already declared in line " + first.line());
+                }
+                users.put(user.name(), user);
+            }
+        }
+        return () -> current = Map.copyOf(users);
+    }
+
+    private static @Nullable UserEntry user(Section entry, Problems problems) {
+        String name = entry.requiredText(NAME);
+        if (name != null && !VALID_NAME.matcher(name).matches()) {
+            problems.add(entry.location(NAME), "name must have up to 128 letters, digits and the characters ._@+-");
+        }
+        String hash = entry.requiredText(PASSWORD_HASH);
+        if (hash != null && !BCRYPT.matcher(hash).matches()) {
+            problems.add(
+                    entry.location(PASSWORD_HASH),
+                    "passwordHash must be a bcrypt hash with a cost of at most 14. Run \"htpasswd -nBC 10 name\""
+                            + " and use the part after the colon");
+        }
+        String roleName = entry.requiredText(ROLE);
+        Role role = Stream.of(Role.values())
+                .filter(each -> each.toString().equals(roleName))
+                .findFirst()
+                .orElse(null);
+        if (roleName != null && role == null) {
+            problems.add(entry.location(ROLE), "role must be viewer or operator");
+        }
+        return name == null || hash == null || role == null ? null : new UserEntry(name, hash, role);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.polyqueue.engine.time;
+
+import static dev.polyqueue.engine.time.Nodes.HOUR;
+import static dev.polyqueue.engine.time.Nodes.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.engine.time.Nodes.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class UniqueIdGeneratorTest {
+
+    private final Nodes nodes = new Nodes();
+
+    @Test
+    void idsIncreaseThoughTheClockIsSetBack() {
+        List<Long> made = new ArrayList<>();
+        for (int start = 1; start <= 3; start++) {
+            Node node = nodes.start();
+            UniqueIdGenerator ids = new UniqueIdGenerator(start, node.clock);
+            Stream.generate(ids::next).limit(1_000).forEach(made::add);
+            nodes.set(-HOUR);
+            nodes.pass(10 * SECOND);
+            Stream.generate(ids::next).limit(1_000).forEach(made::add);
+            node.stop();
+            nodes.set(-HOUR);
+        }
+        assertThat(made).isSorted().doesNotHaveDuplicates();
+    }
+}
