@@ -16,6 +16,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -26,6 +27,7 @@ import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -184,6 +186,9 @@ class ArchitectureTest {
                                 || type.getName().split("\\$", -1)[0].equals(name)));
     }
 
+    private static final DescribedPredicate<JavaClass> FUTURE =
+            assignableTo(Future.class).or(assignableTo(CompletionStage.class));
+
     /** Other code may only pass a future straight to {@code Futures.await}. */
     @ArchTest
     static final ArchRule ONLY_WRITES_OF_MESSAGES_AND_WAITS_USE_FUTURES = noClasses()
@@ -194,7 +199,7 @@ class ArchitectureTest {
                     "engine.message",
                     "engine.message.batch",
                     "engine.message.deadletter.DueDeadLetterService",
-                    "engine.message.search.MessageQueryService",
+                    "engine.message.search.NextVisibleFinder",
                     "engine.topic",
                     "engine.time.AlarmScheduler",
                     "engine.testtools.ServerConsumers",
@@ -231,9 +236,30 @@ class ArchitectureTest {
                     "admin.testtools.DatabaseBulkhead",
                     "admin.testtools.account.TestAccountConfiguration",
                     "cache")))
+            .or()
+            .haveNameMatching(".*(Peek|Stats|Query|Search|Browse|Count)(Service|Controller)(\\$.*)?")
             .should()
-            .dependOnClassesThat(assignableTo(Future.class).or(assignableTo(CompletionStage.class)))
+            .dependOnClassesThat(FUTURE)
             .because("a read blocks and returns its result");
+
+    /** Covers the classes that both write and read. A receive near the in-flight limit has to wait for a count. */
+    @ArchTest
+    static final ArchRule NO_METHOD_WRAPS_A_READ_IN_A_FUTURE = methods()
+            .that()
+            .haveRawReturnType(FUTURE)
+            .and()
+            .areDeclaredInClassesThat(not(listed("api.aws.sqs.message.InFlightLimit")))
+            .should(new ArchCondition<JavaMethod>("not read or count messages") {
+                @Override
+                public void check(JavaMethod method, ConditionEvents events) {
+                    method.getAccessesFromSelf().stream()
+                            .filter(access -> access.getTarget()
+                                    .getFullName()
+                                    .matches(".*\\.(Message(Query|Search)Service\\.|MessageService\\.count).*"))
+                            .forEach(access ->
+                                    events.add(SimpleConditionEvent.violated(access, access.getDescription())));
+                }
+            });
 
     @ArchTest
     static final ArchRule FEW_CLASSES_CREATE_THREADS = noClasses()

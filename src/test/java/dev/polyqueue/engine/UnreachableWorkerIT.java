@@ -9,7 +9,7 @@ import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.citus.ShardRunner.Results;
 import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
-import dev.polyqueue.engine.message.search.MessageQueryService;
+import dev.polyqueue.engine.message.search.NextVisibleFinder;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.CitusCluster.Node;
@@ -50,7 +50,7 @@ class UnreachableWorkerIT {
                         "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE datname = ?",
                         database.name());
                 await().untilAsserted(() -> assertThat(
-                                get(server.bean(MessageQueryService.class).nextVisible(windows)))
+                                get(server.bean(NextVisibleFinder.class).find(windows)))
                         .map(time -> time < Long.MAX_VALUE)
                         .containsExactly(false, true));
                 engine.clock.advance(Duration.ofDays(5));

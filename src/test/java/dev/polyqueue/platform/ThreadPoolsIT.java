@@ -18,6 +18,9 @@ class ThreadPoolsIT {
     /** The most that {@code polyqueue.database.writers} allows, and the writer of pushes. */
     private static final int MAX_WRITERS = 4 + 1;
 
+    /** The connections for which Tomcat's threads and the scheduled jobs take turns while all pools and writers are busy. */
+    private static final int RESERVED_CONNECTIONS = 2;
+
     private final TestServer server = TestServer.shared();
 
     @Test
@@ -32,7 +35,7 @@ class ThreadPoolsIT {
     }
 
     @Test
-    void busyPoolsLeaveConnectionsForTheWritersAndForManagingQueues() throws IOException {
+    void busyPoolsAndWritersLeaveTheReservedConnectionsFree() throws IOException {
         int threads = server.bean("readPool", WorkerPool.class).threads()
                 + server.bean("shortTransactions", TransactionExecutor.class).threads()
                 + server.bean("longTransactions", TransactionExecutor.class).threads()
@@ -40,6 +43,6 @@ class ThreadPoolsIT {
         String connections = PropertiesLoaderUtils.loadAllProperties("application.properties")
                 .getProperty("spring.datasource.hikari.maximum-pool-size");
 
-        assertThat(threads + MAX_WRITERS).isLessThan(Integer.parseInt(connections));
+        assertThat(Integer.parseInt(connections) - threads - MAX_WRITERS).isGreaterThanOrEqualTo(RESERVED_CONNECTIONS);
     }
 }

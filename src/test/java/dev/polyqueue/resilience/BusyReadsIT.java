@@ -47,6 +47,14 @@ class BusyReadsIT {
             mns.get("/queues/busy-reads/messages?peekonly=true").refused(400, "QpsLimitExceeded");
             assertThat(account.get("queues/orders/messages").status()).isEqualTo(429);
 
+            assertThat(account.sqs
+                            .getQueueAttributes(
+                                    request -> request.queueUrl(queue).attributeNames(QueueAttributeName.QUEUE_ARN))
+                            .attributes())
+                    .containsOnlyKeys(QueueAttributeName.QUEUE_ARN);
+            mns.get("/queues").is(200);
+            mns.get("/topics").is(200);
+
             account.send(queue, "order");
             assertThat(account.receive(queue)).hasSize(1);
             assertThat(account.get("events?queue=orders&type=received&wait=10s").status())
@@ -56,6 +64,24 @@ class BusyReadsIT {
             await().until(() -> mns.get("/queues/busy-reads").status() == 200);
             mns.delete("/queues/busy-reads");
             oci.delete(ociQueue);
+        }
+    }
+
+    @Test
+    void theConsoleShowsQueuesWithoutNewCounts() {
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        TestAccount account = TestAccount.on(server);
+        account.sqs.createQueue(request -> request.queueName("orders"));
+        WorkerPool pool = server.bean("readPool", WorkerPool.class);
+        CompletableFuture<Boolean> scansEnd = new CompletableFuture<>();
+        try {
+            fill(pool, scansEnd);
+
+            assertThat(Stream.of("queues", "queues/orders", "diagram").map(account::get))
+                    .allSatisfy(page -> assertThat(page.status()).isEqualTo(200));
+        } finally {
+            scansEnd.complete(true);
+            await().until(() -> account.get("queues/orders/messages").status() == 200);
         }
     }
 

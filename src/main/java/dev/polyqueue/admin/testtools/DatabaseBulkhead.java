@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
 /**
  * Runs the test tools' database calls on a few threads, while the caller waits. Each request to the test tools has a
  * thread of its own, so without this limit, parallel tests could take all connections from the APIs. A call must not
- * wait for the application or use the bulkhead again.
+ * count messages, wait for the writer or the application, or use the bulkhead again.
  */
 public final class DatabaseBulkhead {
 
@@ -19,9 +20,11 @@ public final class DatabaseBulkhead {
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final ThreadPoolExecutor threads;
+    private final WorkerPool readPool;
 
-    DatabaseBulkhead(ThreadPoolExecutor threads) {
+    DatabaseBulkhead(ThreadPoolExecutor threads, WorkerPool readPool) {
         this.threads = threads;
+        this.readPool = readPool;
     }
 
     /** Runs a call that manages an account, and may take as long as its transactions do. */
@@ -41,21 +44,36 @@ public final class DatabaseBulkhead {
      * @throws InvalidRequestException with the status 503 if there is no result five seconds after that
      */
     public <T> T query(Deadline wait, Supplier<T> query) {
-        Deadline deadline = wait.plus(GRACE);
         Future<T> result = threads.submit(query::get);
-        return Futures.await(result, deadline, () -> {
-            result.cancel(false);
-            threads.purge();
-            return InvalidRequestException.refused(
-                    503,
-                    "Unavailable",
-                    "The check had no result" + FailureTexts.within(deadline.length())
-                            + ". The database does not respond, or the server is overloaded");
-        });
+        try {
+            return await(wait, result);
+        } finally {
+            if (result.cancel(false)) {
+                threads.purge();
+            }
+        }
     }
 
     /** Runs a check's query that is not part of a wait. */
     public <T> T query(Supplier<T> query) {
         return query(Deadline.after(Duration.ZERO), query);
+    }
+
+    /** Like {@link #query}, but in the read pool, because counting a large queue would hold up all other accounts. */
+    public <T> T count(Deadline wait, Supplier<T> count) {
+        return await(wait, readPool.submit(count::get));
+    }
+
+    /** Waits for work that runs elsewhere, such as on the writer. Fails like {@link #query}. */
+    public <T> T await(Deadline wait, Future<T> result) {
+        Deadline deadline = wait.plus(GRACE);
+        return Futures.await(
+                result,
+                deadline,
+                () -> InvalidRequestException.refused(
+                        503,
+                        "Unavailable",
+                        "The check had no result" + FailureTexts.within(deadline.length())
+                                + ". The database does not respond, or the server is overloaded"));
     }
 }

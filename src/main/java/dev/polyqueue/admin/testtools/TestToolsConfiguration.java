@@ -53,8 +53,8 @@ class TestToolsConfiguration {
     }
 
     @Bean
-    DatabaseBulkhead databaseBulkhead(ThreadPoolExecutor accountExecutor) {
-        return new DatabaseBulkhead(accountExecutor);
+    DatabaseBulkhead databaseBulkhead(ThreadPoolExecutor accountExecutor, WorkerPool readPool) {
+        return new DatabaseBulkhead(accountExecutor, readPool);
     }
 
     @Bean

@@ -72,6 +72,9 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
         @Override
         protected @Nullable Object doInvoke(@Nullable Object... arguments) throws Exception {
             Object result = super.doInvoke(arguments);
+            if (result instanceof DirectCall<?> direct) {
+                return CompletableFuture.completedFuture(direct.call());
+            }
             return result instanceof Callable<?> call
                     ? pools.apply(getBeanType()).submit(call)
                     : result;

@@ -128,7 +128,7 @@ class DatabaseConfiguration {
     /** Runs the requests that read or count messages, so that they take neither all of Tomcat's threads nor all connections. */
     @Bean
     WorkerPool readPool(DatabaseTimeouts timeouts) {
-        return WorkerPool.fixed("read", 6, timeouts.request());
+        return WorkerPool.fixed("read", 5, timeouts.request());
     }
 
     @Bean

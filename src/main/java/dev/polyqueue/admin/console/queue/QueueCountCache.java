@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console.queue;
 import dev.polyqueue.admin.console.activity.LastHour;
 import dev.polyqueue.admin.console.catalog.QueueCatalog.Entry;
 import dev.polyqueue.admin.console.queue.QueueOrder.Position;
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -82,7 +84,7 @@ public final class QueueCountCache {
             count = running;
             deadline = runningDeadline;
         }
-        return Futures.poll(count, deadline).orElse(latest);
+        return poll(count, deadline).orElse(latest);
     }
 
     private Map<Long, Depth> count() {
@@ -116,19 +118,31 @@ public final class QueueCountCache {
     }
 
     /**
-     * Counts the messages of consumer groups, by their IDs. Leaves out those that take longer than the timeout; a later call gets their counts.
+     * Counts the messages of consumer groups, by their IDs. Leaves out those that are not counted within the timeout.
      */
     public Map<Integer, MessageCounts> ofGroups(List<Group> groups, Duration timeout) {
         Deadline deadline = Deadline.after(timeout);
-        Map<Integer, CompletableFuture<MessageCounts>> started = new HashMap<>();
+        Map<Integer, MessageCounts> found = new HashMap<>();
+        // One at a time, so that a large diagram does not fill the read pool.
         for (Group group : groups) {
             int id = group.consumerGroup.id();
-            started.put(
-                    id,
-                    readPool.submitShared(new CountKey(id), () -> messages.counts(group.queue, group.consumerGroup)));
+            Optional<MessageCounts> counts = poll(
+                    readPool.submitShared(new CountKey(id), () -> messages.counts(group.queue, group.consumerGroup)),
+                    deadline);
+            if (counts.isEmpty()) {
+                break;
+            }
+            found.put(id, counts.get());
         }
-        Map<Integer, MessageCounts> found = new HashMap<>();
-        started.forEach((id, count) -> Futures.poll(count, deadline).ifPresent(counts -> found.put(id, counts)));
         return found;
+    }
+
+    /** Empty if the count is late, or if the read pool is full. */
+    private static <T> Optional<T> poll(CompletableFuture<T> count, Deadline deadline) {
+        try {
+            return Futures.poll(count, deadline);
+        } catch (OverloadedException full) {
+            return Optional.empty();
+        }
     }
 }

@@ -4,6 +4,7 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -168,7 +169,8 @@ public final class IdleAccountWaiter {
             for (Queue queue : database.call(() -> queues.ofAccount(account))) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
                     // One query at a time, so that an account with many queues does not crowd out the others.
-                    total += database.call(() -> messages.countInFlight(queue, consumerGroup));
+                    total += database.count(
+                            Deadline.after(Futures.MAX_WAIT), () -> messages.countInFlight(queue, consumerGroup));
                 }
             }
         }

@@ -88,7 +88,7 @@ public final class UnfinishedWork {
     long count(Set<String> accounts, Deadline wait) {
         // One query at a time, so that an account with many queues does not crowd out the others.
         return database.query(wait, () -> sources(accounts)).stream()
-                .mapToLong(source -> database.query(wait, () -> count(source)))
+                .mapToLong(source -> count(source, wait))
                 .sum();
     }
 
@@ -137,17 +137,22 @@ public final class UnfinishedWork {
                         .toList());
     }
 
-    private long count(EventSource source) {
-        return source instanceof InQueue group ? countMessages(group) : countPushes((InTopic) source);
+    private long count(EventSource source, Deadline wait) {
+        return source instanceof InQueue group
+                ? countMessages(group, wait)
+                : database.count(wait, () -> countPushes((InTopic) source));
     }
 
-    private long countMessages(InQueue source) {
+    private long countMessages(InQueue source, Deadline wait) {
         Queue queue = source.queue();
         ConsumerGroup group = source.consumerGroups().get(0);
         if (!hasConsumer(source)) {
-            return messages.countInFlight(queue, group); // its consumer may use another server
+            // Its consumer may use another server.
+            return database.count(wait, () -> messages.countInFlight(queue, group));
         }
-        MessageCounts counts = messages.counts(queue, group);
+        // The count would wait for this too, but on one of the read pool's threads.
+        database.await(wait, messages.moveDueDeadLetters(queue));
+        MessageCounts counts = database.count(wait, () -> messages.counts(queue, group));
         return counts.visible() + counts.delayed() + counts.inFlight() + duplicates.countDeletedByDuplicate(group.id());
     }
 

@@ -204,7 +204,7 @@ class DeadLetterClock {
         }
 
         private boolean awaitDelivery() {
-            database.run(() -> finder.moveDueDeadLetters(sources));
+            finder.moveDueDeadLetters(sources, Deadline.after(maxWait));
             return waiter.until(accounts, maxWait, () -> {
                 read();
                 return deadLetter().isPresent() || areAllGone() || latestDelivery() > handled;

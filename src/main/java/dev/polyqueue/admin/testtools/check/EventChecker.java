@@ -9,6 +9,7 @@ import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.engine.concurrent.Deadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ class EventChecker {
     Found check(Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
         history.checkCursor(after);
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
-        database.query(Deadline.after(expected.maxWait()), check::findSources); // refuses an ambiguous name at once
+        check.findSources(Deadline.after(expected.maxWait())); // refuses an ambiguous name at once
         Optional<Objection> objection = countedWait.await(accounts, expected, check::count);
         return !expected.isExact() && check.hasEnough() ? check.result() : check.conclude(objection);
     }
@@ -81,9 +82,9 @@ class EventChecker {
         }
 
         /** Also moves their due dead letters, so that those have their events. */
-        List<EventSource> findSources() {
-            List<EventSource> found = finder.find(accounts, filter.sources());
-            finder.moveDueDeadLetters(found);
+        List<EventSource> findSources(Deadline wait) {
+            List<EventSource> found = database.query(wait, () -> finder.find(accounts, filter.sources()));
+            finder.moveDueDeadLetters(found, wait);
             return found;
         }
 
@@ -121,7 +122,7 @@ class EventChecker {
         }
 
         Found conclude(Optional<Objection> objection) {
-            List<EventSource> sources = database.query(this::findSources);
+            List<EventSource> sources = findSources(Deadline.after(Duration.ZERO));
             count();
             if (sources.isEmpty() && !sourceHasEvents) {
                 sources = database.query(

@@ -181,7 +181,8 @@ class IdleController {
         List<EventSource> sources = database.query(deadline, () -> finder.require(accounts, filter, 409));
         AtomicReference<Count> latest = new AtomicReference<>();
         waiter.untilQueried(accounts, deadline, () -> {
-            Count count = database.query(deadline, () -> count(sources));
+            finder.moveDueDeadLetters(sources, deadline);
+            Count count = database.count(deadline, () -> count(sources));
             latest.set(count);
             return count.left.isNone();
         });
@@ -203,7 +204,6 @@ class IdleController {
                 .toList();
         List<EventSource> counted =
                 sources.stream().filter(source -> !ignored.contains(source)).toList();
-        finder.moveDueDeadLetters(sources);
         Left left = Left.NONE;
         for (EventSource source : counted) {
             left = left.plus(counts((InQueue) source));
@@ -220,7 +220,7 @@ class IdleController {
         for (InQueue group : ignored) {
             if (!group.consumerGroups().get(0).primary()
                     && !Left.NONE
-                            .plus(database.query(deadline, () -> counts(group)))
+                            .plus(database.count(deadline, () -> counts(group)))
                             .isNone()) {
                 warnings.add(
                         group.account(),

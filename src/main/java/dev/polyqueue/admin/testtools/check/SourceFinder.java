@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.history.EventSource;
@@ -8,7 +9,7 @@ import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.api.ApiRegistry;
-import dev.polyqueue.engine.concurrent.Futures;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
@@ -38,6 +39,7 @@ final class SourceFinder {
     private final TopicService topics;
     private final MessageService messages;
     private final SourceNameResolver names;
+    private final DatabaseBulkhead database;
     private final Set<String> defaultAccounts;
 
     SourceFinder(
@@ -45,11 +47,13 @@ final class SourceFinder {
             TopicService topics,
             MessageService messages,
             SourceNameResolver names,
+            DatabaseBulkhead database,
             ApiRegistry apis) {
         this.queues = queues;
         this.topics = topics;
         this.messages = messages;
         this.names = names;
+        this.database = database;
         this.defaultAccounts = TestAccounts.defaultsOf(apis.all()).names();
     }
 
@@ -132,12 +136,15 @@ final class SourceFinder {
 
     /**
      * Moves the queues' due dead letters, so that the history has them even if the engine's timer has not run yet.
+     * Waits for the writer, so it must not be called in the bulkhead.
+     *
+     * @param wait see {@link DatabaseBulkhead#query}
      */
-    void moveDueDeadLetters(List<? extends EventSource> sources) {
+    void moveDueDeadLetters(List<? extends EventSource> sources, Deadline wait) {
         sources.stream()
                 .flatMap(source -> source instanceof InQueue in ? Stream.of(in.queue()) : Stream.empty())
                 .distinct()
-                .forEach(queue -> Futures.await(messages.moveDueDeadLetters(queue)));
+                .forEach(queue -> database.await(wait, messages.moveDueDeadLetters(queue)));
     }
 
     /** Whether the source dead-letters messages that are received too often. */

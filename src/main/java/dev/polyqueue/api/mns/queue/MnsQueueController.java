@@ -1,6 +1,7 @@
 package dev.polyqueue.api.mns.queue;
 
 import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.api.dispatch.DirectCall;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
@@ -84,6 +85,7 @@ class MnsQueueController {
             @RequestHeader(name = "x-mns-ret-number", defaultValue = "1000") @Range(min = 1, max = Limits.MAX_PAGE_SIZE)
                     Integer retNumber,
             @RequestHeader(name = "x-mns-with-meta", defaultValue = "false") String withMeta) {
-        return () -> queues.list(caller, Listing.of(prefix, marker, retNumber, withMeta));
+        Listing listing = Listing.of(prefix, marker, retNumber, withMeta);
+        return DirectCall.unless(listing.withMeta(), () -> queues.list(caller, listing));
     }
 }

@@ -21,6 +21,7 @@ import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.deadletter.DueDeadLetterService;
 import dev.polyqueue.engine.message.fifo.ReceiveAttemptStore;
 import dev.polyqueue.engine.message.search.MessageQueryService;
+import dev.polyqueue.engine.message.search.NextVisibleFinder;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
 import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.queue.ConsumerGroup;
@@ -53,6 +54,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final BatchExecutor<MessageJob<?>> writer;
     private final StandardMessageProcessor standard;
     private final MessageQueryService queries;
+    private final NextVisibleFinder nextVisible;
     private final ReceiveAttemptStore attempts;
     private final DeliveryRepository deliveries;
     private final DueDeadLetterService dueDeadLetters;
@@ -65,6 +67,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             BatchExecutor<MessageJob<?>> writer,
             StandardMessageProcessor standard,
             MessageQueryService queries,
+            NextVisibleFinder nextVisible,
             ReceiveAttemptStore attempts,
             DeliveryRepository deliveries,
             DueDeadLetterService dueDeadLetters,
@@ -75,6 +78,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.writer = writer;
         this.standard = standard;
         this.queries = queries;
+        this.nextVisible = nextVisible;
         this.attempts = attempts;
         this.deliveries = deliveries;
         this.dueDeadLetters = dueDeadLetters;
@@ -183,7 +187,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
 
     @Override
     public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
-        return queries.nextVisible(windows);
+        return nextVisible.find(windows);
     }
 
     @Override

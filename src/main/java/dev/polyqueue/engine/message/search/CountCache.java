@@ -13,7 +13,6 @@ import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 /**
  * Counts the deliveries of a consumer group and their size. A small consumer group is counted on every request, so that
  * changes show immediately. The count of a large one is cached for 50 times as long as it took, at least a second, so
- * that counting takes no more than 2% of a processor. Simultaneous requests share one count.
+ * that counting takes no more than 2% of a processor. Simultaneous requests share one count. While a large
+ * consumer group is counted again, other requests get its previous count, so that they do not fill the read pool.
  */
 @Service
 class CountCache {
@@ -54,7 +54,7 @@ class CountCache {
     private static final class Counter {
 
         private final String account;
-        private final Lock lock = new ReentrantLock(true);
+        private final ReentrantLock lock = new ReentrantLock(true);
         private volatile @Nullable Count latest;
 
         Counter(String account) {
@@ -106,7 +106,7 @@ class CountCache {
                 count.startedAt - askedAt > 0 || mayBeCached && count.large() && askedAt - count.validUntil < 0;
         Counter counter = counters.computeIfAbsent(key, missing -> new Counter(queue.account()));
         Count known = counter.latest;
-        if (known != null && isUsable.test(known)) {
+        if (known != null && (isUsable.test(known) || (mayBeCached && known.large() && counter.lock.isLocked()))) {
             return known;
         }
         return Locks.holding(counter.lock, maxWait, () -> {

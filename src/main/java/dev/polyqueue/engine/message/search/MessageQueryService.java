@@ -1,31 +1,19 @@
 package dev.polyqueue.engine.message.search;
 
 import dev.polyqueue.engine.OverloadedException;
-import dev.polyqueue.engine.citus.Distribution;
-import dev.polyqueue.engine.citus.Shard;
-import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
-import dev.polyqueue.engine.message.MessageStore;
-import dev.polyqueue.engine.message.VisibilityWindow;
 import dev.polyqueue.engine.message.deadletter.DueDeadLetterService;
-import dev.polyqueue.engine.message.search.MessageQueryRepository.NextVisible;
-import dev.polyqueue.engine.message.search.MessageQueryRepository.NumberedWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
-import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.engine.transaction.TransactionRunner;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -46,9 +34,6 @@ public class MessageQueryService {
     private final CountCache counts;
     private final DueDeadLetterService deadLetters;
     private final TransactionRunner transactions;
-    private final Distribution distribution;
-    private final ShardRunner shardRunner;
-    private final TransactionExecutor shortTransactions;
     /** The number of browses that can run at once. They share the memory. */
     private final int browseShares;
 
@@ -60,9 +45,6 @@ public class MessageQueryService {
             CountCache counts,
             DueDeadLetterService deadLetters,
             TransactionRunner transactions,
-            Distribution distribution,
-            ShardRunner shardRunner,
-            TransactionExecutor shortTransactions,
             WorkerPool readPool,
             MemoryBudget memory,
             ClockRegistry clocks) {
@@ -70,9 +52,6 @@ public class MessageQueryService {
         this.counts = counts;
         this.deadLetters = deadLetters;
         this.transactions = transactions;
-        this.distribution = distribution;
-        this.shardRunner = shardRunner;
-        this.shortTransactions = shortTransactions;
         this.browseShares = readPool.threads();
         this.memory = memory;
         this.clocks = clocks;
@@ -134,31 +113,5 @@ public class MessageQueryService {
         Assert.state(
                 !TransactionSynchronizationManager.isActualTransactionActive(), "This read cannot join a transaction");
         Futures.await(deadLetters.moveDue(queue));
-    }
-
-    /** The query behind {@link MessageStore#nextVisible}. */
-    public CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows) {
-        List<NumberedWindow> numbered = IntStream.range(0, windows.size())
-                .mapToObj(position -> new NumberedWindow(position, windows.get(position)))
-                .toList();
-        List<Long> queueIds =
-                windows.stream().map(window -> window.queue().id()).distinct().toList();
-        CompletableFuture<List<NextVisible>> found;
-        if (distribution.citus() && queueIds.size() > 1) {
-            found = CompletableFuture.supplyAsync(
-                    () -> shardRunner
-                            .poll(numbered, each -> each.window().queue().id(), repository::nextVisible)
-                            .values(),
-                    Runnable::run); // in the caller's thread, so that polls do not pile up behind a silent server
-        } else {
-            Shard<NumberedWindow> shard =
-                    distribution.citus() ? new Shard<>(numbered, queueIds) : Shard.whole(numbered);
-            found = shortTransactions.submit(() -> repository.nextVisible(shard));
-        }
-        return found.thenApply(times -> {
-            List<Long> next = new ArrayList<>(Collections.nCopies(windows.size(), Long.MAX_VALUE));
-            times.forEach(time -> next.set(time.position(), time.visibleAt()));
-            return next;
-        });
     }
 }

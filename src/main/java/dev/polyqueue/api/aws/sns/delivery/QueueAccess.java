@@ -15,6 +15,7 @@ import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.log.LogRateLimiter;
 import dev.polyqueue.security.keys.KeyRing;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,12 +49,12 @@ class QueueAccess {
      */
     Optional<String> refusal(Push push, Queue queue) {
         if (keys.areRequired() || settings.enforceQueuePolicies()) {
-            return whyForbidden(push.topic(), queue);
+            return whyForbidden(push.topic(), queue).map(Supplier::get);
         }
         Route route = new Route(push.subscription().id(), queue.id());
         whyForbidden(push.topic(), queue)
                 .filter(reason -> logLimiter.tryAcquire(route))
-                .ifPresent(reason -> warn(push.topic(), reason));
+                .ifPresent(reason -> warn(push.topic(), reason.get()));
         return Optional.empty();
     }
 
@@ -65,19 +66,21 @@ class QueueAccess {
         warnings.add(topic.account(), warning);
     }
 
-    private static Optional<String> whyForbidden(Topic topic, Queue queue) {
+    /** The text is built on demand, because most pushes never need it. */
+    private static Optional<Supplier<String>> whyForbidden(Topic topic, Queue queue) {
         String policy = queue.definition().attributes().get(QueueAttribute.POLICY.wireName());
         String name = queue.key().name();
         if (policy == null) {
             return Optional.of(
-                    "the queue " + name + " has no policy, and needs one that allows " + needed(topic, queue));
+                    () -> "the queue " + name + " has no policy, and needs one that allows " + needed(topic, queue));
         }
         Requester sns = Requester.service(
                 PRINCIPAL, "sqs:SendMessage", QueueArn.of(queue.key()).toString(), key -> conditionKey(topic, key));
         return switch (ResourcePolicy.of(policy).decide(sns)) {
             case ALLOW -> Optional.empty();
-            case DENY -> Optional.of("the policy of the queue " + name + " denies " + needed(topic, queue));
-            case NONE -> Optional.of("the policy of the queue " + name + " does not allow " + needed(topic, queue));
+            case DENY -> Optional.of(() -> "the policy of the queue " + name + " denies " + needed(topic, queue));
+            case NONE ->
+                Optional.of(() -> "the policy of the queue " + name + " does not allow " + needed(topic, queue));
         };
     }
 

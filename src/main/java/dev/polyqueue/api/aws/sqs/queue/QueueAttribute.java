@@ -111,6 +111,12 @@ public enum QueueAttribute {
         return named;
     }
 
+    /** Whether any of the names asks for a message count. Ignores unknown names. */
+    static boolean includeCounter(List<String> names) {
+        return names.contains("All")
+                || Arrays.stream(values()).anyMatch(each -> each.isCounter() && names.contains(each.wireName()));
+    }
+
     /** The names of the attributes that clients can set. */
     public static List<String> settable() {
         return Arrays.stream(values())

@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.sqs.queue;
 import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsCaller;
 import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.api.dispatch.DirectCall;
 import dev.polyqueue.engine.queue.Api;
 import jakarta.validation.Valid;
 import java.util.concurrent.Callable;
@@ -50,7 +51,8 @@ class SqsQueueController {
     /** Returns attributes, including the message counts: contract sections 2.6, 3.1. */
     @AwsAction("GetQueueAttributes")
     Callable<GetQueueAttributesResult> getQueueAttributes(@Valid GetQueueAttributesRequest request, AwsCaller caller) {
-        return () -> queues.getAttributes(request, caller);
+        return DirectCall.unless(
+                QueueAttribute.includeCounter(request.attributeNames()), () -> queues.getAttributes(request, caller));
     }
 
     /** Changes the named attributes only: contract sections 2.7, 3. */
