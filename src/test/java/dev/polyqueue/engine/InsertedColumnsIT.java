@@ -16,7 +16,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Every {@code INSERT} in the engine names every column of its table. Dead letters, redrives and snapshots copy rows,
- * in SQL or through records, and each copy ends in an {@code INSERT}. So none can lose a new column unnoticed.
+ * in SQL or through records, and each copy ends in an {@code INSERT}. So whoever adds a column must decide in
+ * each place what becomes of it. This checks the names, and not that the values are the right ones.
  */
 class InsertedColumnsIT {
 
@@ -69,6 +70,18 @@ class InsertedColumnsIT {
         assertThat(omissions)
                 .withFailMessage("%s%n  %s", ADVICE, String.join("\n  ", omissions))
                 .isEmpty();
+    }
+
+    @Test
+    void standardAndFifoDeliveriesDifferOnlyInTheColumnsThatOrderThem() {
+        List<String> standard = database.queryForList(COLUMNS, String.class, "delivery");
+        List<String> fifo = database.queryForList(COLUMNS, String.class, "fifo_delivery");
+
+        assertThat(Stream.concat(standard.stream(), fifo.stream())
+                        .filter(column -> !standard.contains(column) || !fifo.contains(column)))
+                .as("MNS moves dead letters between standard and FIFO queues, and would lose a column that only one of"
+                        + " their tables has. Add it to both, or list it here if it may be lost")
+                .containsExactlyInAnyOrder("bucket", "channel", "message_group_hash", "message_group", "sequence");
     }
 
     @Test

@@ -312,7 +312,7 @@ class AccountRepository {
      * <p>All four tables are read in one query so that they are seen at the same moment; Citus would run separate parts
      * of a WITH one by one. The rows therefore share one set of columns: {@code kind} names the table, and
      * {@code time}, {@code id}, {@code name} and {@code number} hold whichever columns that table's INSERT assigns them
-     * to. {@code OFFSET 0} keeps the planner from merging the subquery into a join.
+     * to. A new column needs its position in each branch of the UNION. {@code OFFSET 0} keeps the planner from merging the subquery into a join.
      */
     private static final String COPY = MessageSql.expand("""
             WITH original AS MATERIALIZED (

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Repository;
 
 /**
  * Finds the messages that are due: they have reached the maximum receive count, and their last visibility timeout ended
- * within their retention period. Also reads and inserts the dead letters that become new messages.
+ * within their retention period. Also reads and inserts the messages that become new ones when they move.
  */
 @Repository
 class DeadLetterRepository {
@@ -132,6 +132,7 @@ class DeadLetterRepository {
             ORDER BY key.number
             """;
 
+    /** Inserts MNS dead letters and redriven messages. They are new messages, so {@code DEFAULT} discards the old value. */
     private static final String INSERT = """
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, id, sent_at, source, attributes, body,
                                   visible_at,

@@ -39,7 +39,7 @@ class RedrivePolicyGuard implements DeadLetterGuard {
         } catch (AwsException denied) {
             if (logLimiter.tryAcquire()) {
                 log.warn(
-                        "The queue {} keeps its dead letters until the key that set its RedrivePolicy has the right"
+                        "The queue {} redelivers messages instead of dead-lettering them until the key that set its RedrivePolicy has the right"
                                 + " again, or another key sets it: {}",
                         source.key().name(),
                         denied.getMessage());
