@@ -41,7 +41,7 @@ SELECT provider,
        channel,
        octet_length(body) AS body_bytes,
        -- A single body that text cannot hold would fail the whole query.
-       CASE WHEN getdatabaseencoding() = 'UTF8' AND position('\x00'::bytea IN body) = 0 THEN convert_from(body, 'UTF8')
+       CASE WHEN getdatabaseencoding() = 'UTF8' AND position(decode('00', 'hex') IN body) = 0 THEN convert_from(body, 'UTF8')
             ELSE encode(body, 'escape') END AS body
 -- Filler, snapshot and purged rows have no recipient. Each branch has its own joins, so that Citus runs them on the
 -- workers instead of copying all messages to the coordinator.

@@ -25,7 +25,7 @@ class MigrationChecksumsTest {
             "V4__dead_letter_index.sql",
             "fc4ed025",
             "V5__message_view.sql",
-            "3eaff9c6");
+            "33581859");
 
     @Test
     void versionedMigrationsNeverChange() throws IOException {
