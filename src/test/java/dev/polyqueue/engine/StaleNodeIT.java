@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.SendRequest;
@@ -17,6 +18,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -97,6 +99,28 @@ class StaleNodeIT {
             get(send(old, "purged"));
             engine.queues.purge(old.key());
             assertThat(engine.receive(old, 10)).isEmpty();
+        }
+    }
+
+    @Test
+    void anOutdatedRetentionPeriodDeletesNoMessage() {
+        for (Queue created : List.of(engine.standard(), engine.fifo())) {
+            get(send(created, "kept"));
+            // This server's copy has a later version, as it would after a restore.
+            Queue outdated = new Queue(
+                    created.id(),
+                    created.key(),
+                    created.kind(),
+                    created.definition().withSettings(created.settings().withRetention(Duration.ZERO)),
+                    created.allConsumerGroups(),
+                    created.createdAt(),
+                    created.modifiedAt(),
+                    created.version() + 1);
+            engine.receive(outdated, 10);
+
+            Queue current = engine.queues.find(created.key()).orElseThrow();
+            MessageCounts counts = engine.counts(current);
+            assertThat(counts.visible() + counts.inFlight()).isEqualTo(1);
         }
     }
 

@@ -56,9 +56,14 @@ record AdminClient(String url) {
 
     /** Moves the clocks of all clients that name no account. */
     void advanceClock(Duration by) {
-        successful(request("/_polyqueue/clock/advance")
+        post("/clock/advance", "{\"by\": \"" + by + "\"}");
+    }
+
+    /** @param path below {@code /_polyqueue} */
+    void post(String path, String json) {
+        successful(request("/_polyqueue" + path)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString("{\"by\": \"" + by + "\"}")));
+                .POST(HttpRequest.BodyPublishers.ofString(json)));
     }
 
     private HttpRequest.Builder request(String path) {
@@ -67,7 +72,7 @@ record AdminClient(String url) {
 
     private static String successful(HttpRequest.Builder request) {
         HttpResponse<String> response = send(request);
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
         return response.body();
     }
 

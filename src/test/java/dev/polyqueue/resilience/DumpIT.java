@@ -20,9 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
 
 /**
- * {@code pg_dump} under load, and the dump in another database. Skipped without an installed PostgreSQL, because the bundled one has no
+ * {@code pg_dump} under load, and a restore of that dump. Skipped without an installed PostgreSQL, because the bundled one has no
  * {@code pg_dump}.
  */
 @Slow
@@ -58,9 +59,9 @@ class DumpIT {
     void aDumpHasWhatWasConfirmedBeforeItBegan() throws Exception {
         try (TestServer server = TestServer.on(create("dumped"));
                 SqsClient sqs = Clients.sqs(server.url())) {
+            String queueUrl = Clients.createQueue(sqs, "orders");
             Ledger ledger = new Ledger();
             try (ContinuousLoad load = ContinuousLoad.start(sqs, Clients.createQueue(sqs, "load"), ledger)) {
-                String queueUrl = Clients.createQueue(sqs, "orders");
                 for (String body : bodies()) {
                     sqs.sendMessage(send -> send.queueUrl(queueUrl).messageBody(body));
                 }
@@ -68,13 +69,16 @@ class DumpIT {
                 Drain.all(sqs, queueUrl); // the dump does not know of this
             }
             assertThat(ledger.failures()).isEmpty();
-        }
 
-        TestDatabase restored = create("restored");
-        run(connected("pg_restore", "-d", "restored", directory + "/dump"));
-        try (TestServer server = TestServer.on(restored);
-                SqsClient sqs = Clients.sqs(server.url())) {
-            assertThat(Drain.all(sqs, Clients.createQueue(sqs, "orders")))
+            // The steps in the operator's guide, while the server keeps running
+            sqs.purgeQueue(purge -> purge.queueUrl(queueUrl));
+            assertThat(Clients.receive(sqs, queueUrl, 0)).isEmpty();
+            run(connected("dropdb", "--force", "dumped"));
+            create("dumped");
+            run(connected("pg_restore", "--exit-on-error", "-d", "dumped", directory + "/dump"));
+
+            assertThat(Clients.receiveAfterOutage(sqs, queueUrl, 600, MESSAGES))
+                    .extracting(Message::body)
                     .containsExactlyInAnyOrderElementsOf(bodies());
         }
     }

@@ -123,6 +123,10 @@ record SqsQueue(SqsClient sqs, String name, String url) {
         sqs.deleteMessage(delete -> delete.queueUrl(url).receiptHandle(message.receiptHandle()));
     }
 
+    void purge() {
+        sqs.purgeQueue(purge -> purge.queueUrl(url));
+    }
+
     /** The number of messages: visible, in flight and delayed. */
     int size() {
         return Clients.messagesIn(sqs, url);

@@ -4,10 +4,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -22,12 +24,14 @@ public final class ReceiptHandleCodec {
     private static final int FIXED_BYTES = 8 + 4 + 4 + 8 + 8 + 4 + 8 + 8;
     private static final int MAX_CHARS = 1024;
 
-    private final ThreadLocal<Mac> macs;
+    private record KeyedMac(byte[] secret, Mac mac) {}
 
-    /** @param secret shared by all servers, at least 16 bytes */
-    public ReceiptHandleCodec(byte[] secret) {
-        SecretKeySpec key = new SecretKeySpec(secret, ALGORITHM);
-        this.macs = ThreadLocal.withInitial(() -> newMac(key));
+    private final Supplier<byte[]> secret;
+    private final ThreadLocal<KeyedMac> macs = new ThreadLocal<>();
+
+    /** @param secret returns the current secret, which all servers share; at least 16 bytes */
+    public ReceiptHandleCodec(Supplier<byte[]> secret) {
+        this.secret = secret;
     }
 
     /**
@@ -102,12 +106,18 @@ public final class ReceiptHandleCodec {
     }
 
     private boolean isAuthentic(byte[] bytes, int length) {
-        byte[] given = java.util.Arrays.copyOfRange(bytes, length, bytes.length);
-        return MessageDigest.isEqual(given, java.util.Arrays.copyOf(mac(bytes, length), MAC_BYTES));
+        byte[] given = Arrays.copyOfRange(bytes, length, bytes.length);
+        return MessageDigest.isEqual(given, Arrays.copyOf(mac(bytes, length), MAC_BYTES));
     }
 
     private byte[] mac(byte[] bytes, int length) {
-        Mac mac = macs.get();
+        byte[] current = secret.get();
+        KeyedMac keyed = macs.get();
+        if (keyed == null || !Arrays.equals(keyed.secret, current)) {
+            keyed = new KeyedMac(current, newMac(new SecretKeySpec(current, ALGORITHM)));
+            macs.set(keyed);
+        }
+        Mac mac = keyed.mac;
         mac.update(bytes, 0, length);
         return mac.doFinal();
     }

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.WakeupNotifier;
 import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -34,7 +36,7 @@ import org.springframework.stereotype.Component;
  *   <li>after a commit that has made messages visible, by {@link #wake} or {@link #wakeAt};
  *   <li>by its list's alarm, when a hidden message becomes visible;
  *   <li>by a notification from another server, or by {@link #poll} if that was lost;
- *   <li>when its queue changes, or its account's clock is moved.
+ *   <li>when its queue changes, its account's clock is moved, or the database is replaced.
  * </ul>
  */
 @Component
@@ -72,7 +74,7 @@ public final class ReceiverRegistry implements QueueListener {
         this.wakeupNotifier = wakeupNotifier;
         this.clocks = clocks;
         this.context = new WaitList.Context(
-                store, deliveryStore, observer, alarms, clocks, paused::containsKey, () -> draining);
+                queues, store, deliveryStore, observer, alarms, clocks, paused::containsKey, () -> draining);
         clocks.onChange(changed ->
                 all().filter(list -> changed.test(list.queue().account())).forEach(WaitList::wake));
         wakeupNotifier.onMessagesAvailable(queueId -> listsOf(queueId).forEach(WaitList::wake));
@@ -172,6 +174,12 @@ public final class ReceiverRegistry implements QueueListener {
         });
     }
 
+    /** A restore brings back messages at any position. */
+    @EventListener(DatabaseReplacedEvent.class)
+    void wakeAll() {
+        all().forEach(list -> list.wake(0));
+    }
+
     /** Ends all current and future waits, because the server is about to stop. */
     public void drain() {
         draining = true;
@@ -186,7 +194,7 @@ public final class ReceiverRegistry implements QueueListener {
                 list.follow(queue);
                 list.claimIfDue();
             } else {
-                closeIf(list, outdated -> outdated.queue().version() < queue.version());
+                closeIf(list, outdated -> queues.supersedes(queue, outdated.queue()));
             }
         }
     }
@@ -216,7 +224,7 @@ public final class ReceiverRegistry implements QueueListener {
     }
 
     private void changedSince(Queue known, Queue current) {
-        if (current.version() > known.version()) {
+        if (queues.supersedes(current, known)) {
             changed(current);
         }
     }

@@ -1,9 +1,11 @@
 package dev.polyqueue.engine.message;
 
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.QueueChangedException;
 import dev.polyqueue.engine.QueueNotFoundException;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.ClockRegistry;
@@ -62,6 +64,7 @@ final class WaitList {
 
     /** What all wait lists of a server work with. */
     record Context(
+            QueueCache queues,
             MessageStore messages,
             DeliveryStore deliveries,
             MessageObserver observer,
@@ -157,11 +160,11 @@ final class WaitList {
     }
 
     /**
-     * Switches to a newer version of the queue, which must still have the consumer group. That is a wake-up, because a
-     * shorter delay or a restored snapshot makes messages visible. The caller must then call {@link #claimIfDue}.
+     * Switches to the queue's current version, which must still have the consumer group. That is a wake-up, because a
+     * shorter delay or a restore makes messages visible. The caller must then call {@link #claimIfDue}.
      */
     synchronized void follow(Queue changed) {
-        if (changed.version() > queue.version()) {
+        if (context.queues.supersedes(changed, queue)) {
             queue = changed;
             markWakeUp(0);
             lookedAhead = false;
@@ -330,10 +333,15 @@ final class WaitList {
         }
     }
 
-    /** New receivers get the error, also those that the claim had no room for. A long poll that has already slept goes back to sleep, and is woken again soon. */
+    /**
+     * New receivers get the error, including those that the claim had no room for. A long poll that has already slept
+     * goes back to sleep, and is woken again soon. An outdated queue is not an error: the claim has just found nothing.
+     */
     private void fail(Claim ended, Throwable failure) {
-        removeReceivers(receiver -> receiver.arrival <= ended.tick && !hasSlept(receiver))
-                .forEach(receiver -> receiver.answer.completeExceptionally(failure));
+        if (!(failure instanceof QueueChangedException)) {
+            removeReceivers(receiver -> receiver.arrival <= ended.tick && !hasSlept(receiver))
+                    .forEach(receiver -> receiver.answer.completeExceptionally(failure));
+        }
         keepVisibleSince(ended);
         sleep(ended);
         wakeAlarm.setNoLaterThan(clock.now() + RETRY_AFTER_FAILURE_MILLIS);

@@ -3,10 +3,12 @@ package dev.polyqueue.engine.message;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
@@ -43,6 +45,11 @@ public class WatermarkCache {
     /** Forgets the marks of an account whose clock is moved. */
     WatermarkCache(ClockRegistry clocks) {
         clocks.onChange(changed -> marks.keySet().removeIf(range -> changed.test(range.account)));
+    }
+
+    @EventListener(DatabaseReplacedEvent.class)
+    void clear() {
+        marks.clear();
     }
 
     /** Begins a claim's scan of a bucket, at its watermark. */

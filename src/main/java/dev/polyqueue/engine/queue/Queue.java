@@ -11,12 +11,12 @@ import java.util.Optional;
 /**
  * An immutable snapshot of a queue.
  *
- * @param id unique and never reused
+ * @param id unique, and reused only if a restore has undone the queue's creation
  * @param definition settings, API-specific attributes and tags
  * @param allConsumerGroups the consumer groups and their dead-letter groups, with the primary consumer group first
  * @param createdAt epoch milliseconds
  * @param modifiedAt when the definition last changed, in epoch milliseconds
- * @param version increases with every change
+ * @param version increases with every change; a restore can take it back
  */
 public record Queue(
         long id,

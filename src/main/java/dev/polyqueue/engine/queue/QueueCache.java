@@ -39,6 +39,18 @@ public class QueueCache {
         return AnyNode.isAllowed() ? AnyNode.suspend(() -> loader.findSeparately(key)) : loader.find(key);
     }
 
+    /**
+     * Whether one copy of a queue should replace another. Usually it has a higher version. After a restore, it has a
+     * lower one, but is the copy that was last read from the database. Never reads the database.
+     */
+    public boolean supersedes(Queue candidate, Queue known) {
+        return candidate.version() > known.version()
+                || candidate.version() < known.version()
+                        && cached(candidate.key())
+                                .filter(current -> current.version() == candidate.version())
+                                .isPresent();
+    }
+
     /** Evicts a queue that has turned out to be outdated, unless the cache already has a newer version. */
     public void invalidate(Queue queue) {
         cache.evict(queue.key(), queue);

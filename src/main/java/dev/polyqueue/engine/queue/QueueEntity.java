@@ -89,7 +89,8 @@ class QueueEntity {
 
     protected QueueEntity() {}
 
-    QueueEntity(QueueDraft draft, Instant now) {
+    QueueEntity(QueueDraft draft, Instant now, long version) {
+        this.version = version;
         this.queueKey = draft.key();
         this.kind = draft.kind();
         this.createdAt = now;
@@ -147,9 +148,14 @@ class QueueEntity {
                 .orElseThrow(() -> new IllegalArgumentException("no consumer group " + name));
     }
 
-    /** Increments the version, which makes the cached copies on all servers outdated. */
-    void raiseVersion() {
-        version++;
+    /**
+     * Raises the version, which makes the cached copies on all servers outdated. Versions follow the time, so that a
+     * restored database does not reuse one that a server still remembers.
+     *
+     * @param realTime epoch milliseconds
+     */
+    void raiseVersion(long realTime) {
+        version = Math.max(version + 1, realTime);
     }
 
     Queue toQueue() {

@@ -4,6 +4,7 @@ import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.ChangeCounter;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.data.domain.Limit;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
@@ -87,13 +89,13 @@ public class QueueService {
             return Optional.empty();
         }
         Queue created = repository
-                .saveAndFlush(new QueueEntity(draft, now(draft.key())))
+                .saveAndFlush(new QueueEntity(
+                        draft, now(draft.key()), clocks.service().now()))
                 .toQueue();
         active.activate(created);
         changes.raise();
-        TransactionRunner.afterCommit(
-                () -> cache.forget(draft.key())); // another server may have deleted a queue with this
-        // key
+        // Another server may have deleted a queue with this key.
+        TransactionRunner.afterCommit(() -> cache.forget(draft.key()));
         return Optional.of(created);
     }
 
@@ -223,7 +225,7 @@ public class QueueService {
     }
 
     private Queue save(QueueEntity entity) {
-        entity.raiseVersion();
+        entity.raiseVersion(clocks.service().now());
         repository.flush();
         Queue saved = entity.toQueue();
         active.activate(saved);
@@ -311,8 +313,9 @@ public class QueueService {
         return loader.changeNumber();
     }
 
-    /** Picks up changes made by other servers. */
+    /** Picks up the changes that other servers or a restore have made. */
     @Scheduled(fixedDelay = 500)
+    @EventListener(DatabaseReplacedEvent.class)
     public synchronized void refresh() {
         boolean changed = cache.refresh();
         if (changed || listenersAreBehind) {

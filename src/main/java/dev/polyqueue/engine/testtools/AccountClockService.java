@@ -33,13 +33,16 @@ public class AccountClockService {
         repository.save(new SavedClock(account, time - clocks.service().now(), clocks.isFrozen(account) ? time : null));
     }
 
-    /** Restores the saved clocks when the server starts, and returns their accounts. */
+    /** Sets all clocks to what the database has saved, and returns the accounts that have a saved clock. */
     public Set<String> restoreAll() {
         Set<String> accounts = new HashSet<>();
         for (SavedClock saved : repository.all()) {
             clocks.restore(saved.account(), saved.leadMillis(), saved.frozenAt());
             accounts.add(saved.account());
         }
+        clocks.times().own().keySet().stream()
+                .filter(account -> !accounts.contains(account))
+                .forEach(clocks::reset);
         return accounts;
     }
 

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.time;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 
 /**
  * Generates message IDs that are unique across servers and increase on each server. An ID has 41 bits of milliseconds,
@@ -13,14 +14,14 @@ public final class UniqueIdGenerator {
     private static final int COUNTER_BITS = 12;
     private static final int SERVER_BITS = 10;
 
-    private final long server;
+    private final IntSupplier serverNumber;
     private final SteadyClock clock;
     private final AtomicLong last = new AtomicLong();
 
-    /** @param server this server's number; only the lowest 10 bits are used */
-    public UniqueIdGenerator(int server, SteadyClock clock) {
+    /** @param serverNumber this server's number; only the lowest 10 bits are used */
+    public UniqueIdGenerator(IntSupplier serverNumber, SteadyClock clock) {
         this.clock = clock;
-        this.server = server & ((1 << SERVER_BITS) - 1);
+        this.serverNumber = serverNumber;
     }
 
     /** When an ID was generated, in epoch milliseconds. */
@@ -31,6 +32,7 @@ public final class UniqueIdGenerator {
     public long next() {
         long floor = (clock.now() - EPOCH) << COUNTER_BITS;
         long tick = last.updateAndGet(previous -> Math.max(previous + 1, floor));
+        long server = serverNumber.getAsInt() & ((1 << SERVER_BITS) - 1);
         long counter = tick & ((1 << COUNTER_BITS) - 1);
         return (tick >> COUNTER_BITS) << (SERVER_BITS + COUNTER_BITS) | server << COUNTER_BITS | counter;
     }

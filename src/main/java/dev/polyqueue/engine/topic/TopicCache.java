@@ -1,9 +1,11 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DefinitionCache;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -34,6 +36,7 @@ public class TopicCache {
     }
 
     /** Clears the cache. Must be called after every change. */
+    @EventListener(DatabaseReplacedEvent.class)
     public void clear() {
         byKey.clear();
         byId.clear();

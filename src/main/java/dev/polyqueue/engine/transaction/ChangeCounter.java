@@ -1,5 +1,9 @@
 package dev.polyqueue.engine.transaction;
 
+import java.util.concurrent.atomic.AtomicLong;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -15,12 +19,12 @@ public class ChangeCounter {
             WHERE id = coalesce((SELECT id FROM change_counter ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED), 1)
             """;
 
-    // A promoted standby may lack the latest changes and reuse their numbers. Adding the start time of PostgreSQL, in
-    // microseconds, tells them apart.
-    private static final String READ = """
-            SELECT sum(changes) + (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint FROM change_counter
-            """;
+    private static final String READ = "SELECT sum(changes) FROM change_counter";
 
+    /** More changes than a restore can undo. */
+    private static final long SKIP_AFTER_REPLACEMENT = 1L << 40;
+
+    private final AtomicLong skipped = new AtomicLong();
     private final JdbcClient jdbc;
 
     public ChangeCounter(JdbcClient jdbc) {
@@ -32,8 +36,15 @@ public class ChangeCounter {
         jdbc.sql(RAISE).update();
     }
 
-    /** A number that differs after every change of a queue, topic or function, and after a failover of the database. */
+    /** A number that differs after every change of a queue, topic or function, and after the database is replaced. */
     public long read() {
-        return jdbc.sql(READ).query(Long.class).single();
+        return skipped.get() + jdbc.sql(READ).query(Long.class).single();
+    }
+
+    /** A restored database repeats old numbers. This runs before the listeners that ask for the number. */
+    @EventListener(DatabaseReplacedEvent.class)
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    public void skipAhead() {
+        skipped.addAndGet(SKIP_AFTER_REPLACEMENT);
     }
 }

@@ -36,6 +36,9 @@ public enum Outage {
     PREPARED_STATEMENTS_LOST(
             "The connection pooler in front of the database does not support prepared statements",
             "Add the parameter prepareThreshold=0 to POLYQUEUE_DATABASE_URL"),
+    TABLES_MISSING(
+            "Polyqueue's tables are missing or incomplete",
+            "If a backup is being restored, requests will succeed as soon as the restore has finished"),
     SYSTEM_ERROR("The database reported a system or I/O error", "Check PostgreSQL's log and disk");
 
     private static final String INCOMPLETE_COMMIT = "failed to commit transaction on ";
@@ -100,6 +103,7 @@ public enum Outage {
             case "26000", "42P05" -> PREPARED_STATEMENTS_LOST;
             case "28P01" -> PASSWORD_REFUSED;
             case "3D000" -> LOGIN_REFUSED;
+            case "42P01" -> TABLES_MISSING;
             case "42501" -> PERMISSION_MISSING;
             case "53100" -> DISK_FULL;
             case "53200" -> OUT_OF_MEMORY;

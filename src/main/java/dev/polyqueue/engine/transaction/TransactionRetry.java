@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +30,18 @@ public final class TransactionRetry implements MethodInterceptor {
     private static final Set<String> LOCK_CONFLICTS = Set.of("55P03", "40P01", "40001");
 
     private static final String UNIQUE_VIOLATION = "23505";
+
+    /** The constraints on IDs from a sequence, whose names PostgreSQL quotes in every language. */
+    private static final Pattern GENERATED_KEY =
+            Pattern.compile("\\b(queue|consumer_group|topic|subscription)_pkey\\b");
+
     private static final String STATEMENT_TIMEOUT = "57014";
 
     private final RetryTemplate retry;
 
     public TransactionRetry(DatabaseTimeouts timeouts) {
         this.retry = new RetryTemplate(RetryPolicy.builder()
-                .predicate(failure -> isLockConflict(failure) || UNIQUE_VIOLATION.equals(state(failure)))
+                .predicate(failure -> isLockConflict(failure) || isConcurrentInsert(failure))
                 .maxRetries(Long.MAX_VALUE)
                 .delay(Duration.ofMillis(20))
                 .jitter(Duration.ofMillis(15))
@@ -73,6 +79,17 @@ public final class TransactionRetry implements MethodInterceptor {
     /** Whether the database has rolled a transaction back because another one held a lock. */
     static boolean isLockConflict(Throwable failure) {
         return LOCK_CONFLICTS.contains(state(failure));
+    }
+
+    /**
+     * Two transactions never compete for a generated ID, so such a duplicate means that its sequence was set back.
+     * Retrying would hide that, and try one old ID after another.
+     */
+    private static boolean isConcurrentInsert(Throwable failure) {
+        SQLException sql = Outage.sql(failure);
+        return sql != null
+                && UNIQUE_VIOLATION.equals(sql.getSQLState())
+                && !GENERATED_KEY.matcher(Outage.reason(sql)).find();
     }
 
     private static boolean isUnavailability(Throwable failure) {

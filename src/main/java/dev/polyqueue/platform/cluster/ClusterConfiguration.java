@@ -4,10 +4,10 @@ import dev.polyqueue.engine.message.ReceiptHandleCodec;
 import dev.polyqueue.engine.queue.WakeupNotifier;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.UniqueIdGenerator;
-import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.database.DatabaseStart;
 import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
+import java.security.SecureRandom;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -27,8 +27,7 @@ class ClusterConfiguration {
             PolyqueueSettings settings,
             DatabaseStart database,
             JdbcClient jdbc,
-            PlatformTransactionManager transactions,
-            ClusterRow cluster) {
+            PlatformTransactionManager transactions) {
         if (!settings.database().isGiven() || !settings.cluster().notifications() || database.sharesSessions()) {
             return WakeupNotifier.NONE;
         }
@@ -37,22 +36,17 @@ class ClusterConfiguration {
                         DatabaseStatistics.LISTENER, settings.database().timeout()),
                 jdbc,
                 new TransactionTemplate(transactions),
-                cluster.serverNumber());
-    }
-
-    @Bean
-    ClusterRow cluster(JdbcClient jdbc, TransactionRunner transactions) {
-        return transactions.call(() -> ClusterRow.join(jdbc));
+                new SecureRandom().nextInt());
     }
 
     /** Uses the cluster's secret, so that all servers accept each other's receipt handles. */
     @Bean
-    ReceiptHandleCodec receiptHandleCodec(ClusterRow cluster) {
-        return new ReceiptHandleCodec(cluster.receiptSecret());
+    ReceiptHandleCodec receiptHandleCodec(ClusterMembership cluster) {
+        return new ReceiptHandleCodec(cluster::receiptSecret);
     }
 
     @Bean
-    UniqueIdGenerator uniqueIdGenerator(ClusterRow cluster, SteadyClock clock) {
-        return new UniqueIdGenerator(cluster.serverNumber(), clock);
+    UniqueIdGenerator uniqueIdGenerator(ClusterMembership cluster, SteadyClock clock) {
+        return new UniqueIdGenerator(cluster::serverNumber, clock);
     }
 }

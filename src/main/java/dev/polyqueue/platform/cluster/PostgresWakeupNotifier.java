@@ -57,7 +57,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
     private final Connector connector;
     private final JdbcClient jdbc;
     private final TransactionOperations transactions;
-    private final String serverNumber;
+    private final String sender;
     private final Set<Long> unsent = ConcurrentHashMap.newKeySet();
     private final Semaphore pending = new Semaphore(0);
     private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
@@ -65,12 +65,12 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
-    /** @param serverNumber this server's number, used to ignore its own notifications */
-    PostgresWakeupNotifier(Connector connector, JdbcClient jdbc, TransactionOperations transactions, int serverNumber) {
+    /** @param sender identifies this server, so that it can ignore its own notifications */
+    PostgresWakeupNotifier(Connector connector, JdbcClient jdbc, TransactionOperations transactions, int sender) {
         this.connector = connector;
         this.jdbc = jdbc;
         this.transactions = transactions;
-        this.serverNumber = Integer.toString(serverNumber);
+        this.sender = Integer.toString(sender);
         start("notify", this::sendNotifications);
         start("listen", this::receiveNotifications);
     }
@@ -139,8 +139,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
             pending.drainPermits();
             List<Long> ids = take();
             if (!ids.isEmpty()) {
-                String notice =
-                        ids.stream().map(String::valueOf).collect(Collectors.joining(",", serverNumber + ":", ""));
+                String notice = ids.stream().map(String::valueOf).collect(Collectors.joining(",", sender + ":", ""));
                 transactions.executeWithoutResult(status -> jdbc.sql("SELECT pg_notify(?, ?)")
                         .params(CHANNEL, notice)
                         .query(row -> {}));
@@ -179,7 +178,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
 
     private void handle(String notice) {
         int colon = notice.indexOf(':');
-        if (colon < 0 || notice.substring(0, colon).equals(serverNumber)) {
+        if (colon < 0 || notice.substring(0, colon).equals(sender)) {
             return;
         }
         for (String number : notice.substring(colon + 1).split(",")) {

@@ -32,6 +32,7 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
     private final ObjectProvider<DatabaseStatus> status;
     private final ObjectProvider<DatabaseStart> start;
     private final ObjectProvider<Distribution> distribution;
+    private final ObjectProvider<DatabaseFence> fence;
     private final List<SupervisedDataSource> supervised = new CopyOnWriteArrayList<>();
     private volatile @Nullable HikariDataSource nodePool;
 
@@ -39,11 +40,13 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
             ObjectProvider<DatabaseTimeouts> timeouts,
             ObjectProvider<DatabaseStatus> status,
             ObjectProvider<DatabaseStart> start,
-            ObjectProvider<Distribution> distribution) {
+            ObjectProvider<Distribution> distribution,
+            ObjectProvider<DatabaseFence> fence) {
         this.timeouts = timeouts;
         this.status = status;
         this.start = start;
         this.distribution = distribution;
+        this.fence = fence;
     }
 
     @Override
@@ -91,6 +94,7 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
                 pool,
                 () -> !tables.citus() ? plain : AnyNode.isAllowed() ? anyNode : coordinator,
                 status.getObject(),
+                fence.getObject(),
                 toWorkers);
         supervised.add(dataSource);
         return dataSource;

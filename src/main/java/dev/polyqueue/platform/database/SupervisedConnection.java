@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
@@ -18,7 +19,7 @@ import org.springframework.transaction.IllegalTransactionStateException;
 
 /**
  * Wraps a borrowed connection of {@link SupervisedDataSource}: sends the {@link TransactionSettings} with each
- * transaction's first statement, and records the deadline of each call for the watchdog.
+ * transaction's first statement, has the {@link DatabaseFence} check the result, and records the deadline of each call for the watchdog.
  */
 final class SupervisedConnection implements InvocationHandler {
 
@@ -38,6 +39,7 @@ final class SupervisedConnection implements InvocationHandler {
 
     private final Connection target;
     private final TransactionSettings settings;
+    private final DatabaseFence.Check check;
     private final Consumer<SupervisedConnection> onClose;
     private final boolean transactionRequired;
     private boolean settingsSent;
@@ -50,11 +52,13 @@ final class SupervisedConnection implements InvocationHandler {
     SupervisedConnection(
             Connection target,
             TransactionSettings settings,
+            DatabaseFence.Check check,
             boolean transactionRequired,
             Consumer<SupervisedConnection> onClose) {
         this.transactionRequired = transactionRequired;
         this.target = target;
         this.settings = settings;
+        this.check = check;
         this.onClose = onClose;
     }
 
@@ -162,9 +166,16 @@ final class SupervisedConnection implements InvocationHandler {
         return proxy(method.getReturnType(), new SupervisedStatement(statement, false));
     }
 
+    /** Leaves the statement at the last result of the settings. */
     private void executeWithSettings(PreparedStatement statement, Duration timeout) throws Throwable {
         statement.setString(1, Long.toString(timeout.toMillis()));
         supervise(timeout, statement::execute);
+        for (int i = 1; i < settings.statements(); i++) {
+            statement.getMoreResults();
+        }
+        ResultSet row = statement.getResultSet();
+        row.next();
+        check.verify(row.getString("identity"));
         settingsSent = true;
     }
 
@@ -230,10 +241,7 @@ final class SupervisedConnection implements InvocationHandler {
 
         private Object execute(String method) throws Throwable {
             executeWithSettings((PreparedStatement) statement, timeout);
-            boolean hasRows = false;
-            for (int i = 0; i < settings.statements(); i++) {
-                hasRows = statement.getMoreResults();
-            }
+            boolean hasRows = statement.getMoreResults();
             return switch (method) {
                 case "execute" -> hasRows;
                 case "executeQuery" -> statement.getResultSet();

@@ -33,6 +33,7 @@ final class SupervisedDataSource extends DelegatingDataSource {
     private final Supplier<TransactionSettings> settings;
     private final HikariDataSource pool;
     private final DatabaseStatus status;
+    private final DatabaseFence fence;
     private final boolean toWorkers;
     private final Set<SupervisedConnection> inUse = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService watchdog;
@@ -43,11 +44,16 @@ final class SupervisedDataSource extends DelegatingDataSource {
      * @param toWorkers whether the pool connects to arbitrary Citus nodes, so that a failure affects only some queues
      */
     SupervisedDataSource(
-            HikariDataSource pool, Supplier<TransactionSettings> settings, DatabaseStatus status, boolean toWorkers) {
+            HikariDataSource pool,
+            Supplier<TransactionSettings> settings,
+            DatabaseStatus status,
+            DatabaseFence fence,
+            boolean toWorkers) {
         super(pool);
         this.settings = settings;
         this.pool = pool;
         this.status = status;
+        this.fence = fence;
         this.toWorkers = toWorkers;
         pool.setExceptionOverride(new StatementFailures(status, toWorkers));
         CustomizableThreadFactory threads = new CustomizableThreadFactory("database-watchdog-");
@@ -62,8 +68,14 @@ final class SupervisedDataSource extends DelegatingDataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        SupervisedConnection connection =
-                new SupervisedConnection(borrow(), settings.get(), transactionsRequired, inUse::remove);
+        DatabaseFence.Check check = fence.admit();
+        // Each Citus node has its own identity, and the fence knows only the coordinator's.
+        SupervisedConnection connection = new SupervisedConnection(
+                borrow(),
+                settings.get(),
+                toWorkers ? DatabaseFence.Check.NONE : check,
+                transactionsRequired,
+                inUse::remove);
         inUse.add(connection);
         return connection.proxy();
     }

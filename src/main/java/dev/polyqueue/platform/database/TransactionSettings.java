@@ -81,7 +81,7 @@ final class TransactionSettings {
                         connectedNode.stream())
                 .forEach(setting ->
                         select.append(",\n  set_config('" + setting.name() + "', '" + setting.value() + "', true)"));
-        all.add(select.toString());
+        all.add(select + ",\n  " + DatabaseFence.IDENTITY + " AS identity");
         this.sql = String.join(";\n", all);
         this.statements = all.size();
         this.statementTimeout = timeouts.request();
@@ -149,7 +149,7 @@ final class TransactionSettings {
         return sql;
     }
 
-    /** The number of statements in {@link #sql}, each of which has a result. */
+    /** The number of statements in {@link #sql}. Each has a result, and the last one has the column {@code identity}. */
     int statements() {
         return statements;
     }

@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.secret.ClusterSecretService;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,10 +16,12 @@ public class SigningKeyService {
 
     private static final Logger log = LoggerFactory.getLogger(SigningKeyService.class);
 
-    private final SingletonSupplier<SigningKey> key;
+    private final ClusterSecretService secrets;
     private final CompletableFuture<Void> prepared = new CompletableFuture<>();
+    private volatile SingletonSupplier<SigningKey> key;
 
     SigningKeyService(ClusterSecretService secrets) {
+        this.secrets = secrets;
         this.key = SingletonSupplier.of(() -> SigningKey.of(secrets));
     }
 
@@ -41,6 +44,12 @@ public class SigningKeyService {
         } finally {
             prepared.complete(null);
         }
+    }
+
+    /** A backup of another installation has another key. */
+    @EventListener(DatabaseReplacedEvent.class)
+    void reload() {
+        key = SingletonSupplier.of(SigningKey.of(secrets));
     }
 
     /** Completes when the preparation after startup has ended, even if it has failed. */

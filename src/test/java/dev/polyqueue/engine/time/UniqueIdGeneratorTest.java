@@ -19,7 +19,8 @@ class UniqueIdGeneratorTest {
         List<Long> made = new ArrayList<>();
         for (int start = 1; start <= 3; start++) {
             Node node = nodes.start();
-            UniqueIdGenerator ids = new UniqueIdGenerator(start, node.clock);
+            int number = start;
+            UniqueIdGenerator ids = new UniqueIdGenerator(() -> number, node.clock);
             Stream.generate(ids::next).limit(1_000).forEach(made::add);
             nodes.set(-HOUR);
             nodes.pass(10 * SECOND);

@@ -25,7 +25,9 @@ class MigrationChecksumsTest {
             "V4__dead_letter_index.sql",
             "fc4ed025",
             "V5__message_view.sql",
-            "33581859");
+            "33581859",
+            "V6__reused_ids.sql",
+            "e53619e5");
 
     @Test
     void versionedMigrationsNeverChange() throws IOException {

@@ -14,12 +14,15 @@ import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Dispatcher;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.platform.http.BeforeWebServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
@@ -87,5 +90,11 @@ class TestAccountConfiguration {
     @Bean
     BeforeWebServer restoreClocks(AccountClockService clocks, AccountUsageTracker unused) {
         return new BeforeWebServer(() -> unused.used(clocks.restoreAll()));
+    }
+
+    @Bean
+    ApplicationListener<PayloadApplicationEvent<DatabaseReplacedEvent>> reloadClocks(
+            AccountClockService clocks, AccountUsageTracker unused) {
+        return event -> unused.used(clocks.restoreAll());
     }
 }

@@ -13,6 +13,7 @@ import dev.polyqueue.engine.message.Settlement;
 import dev.polyqueue.engine.message.fifo.FifoMessageProcessor;
 import dev.polyqueue.engine.message.fifo.MessageGroupLocks;
 import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
+import dev.polyqueue.engine.queue.ActiveConsumerGroupRepository;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
@@ -42,6 +43,7 @@ class MessageBatchService {
 
     private final StandardMessageProcessor standard;
     private final FifoMessageProcessor fifo;
+    private final ActiveConsumerGroupRepository active;
     private final ClockRegistry clocks;
     private final MemoryBudget memory;
     private final DiskSpace disk;
@@ -51,6 +53,7 @@ class MessageBatchService {
     MessageBatchService(
             StandardMessageProcessor standard,
             FifoMessageProcessor fifo,
+            ActiveConsumerGroupRepository active,
             ClockRegistry clocks,
             MemoryBudget memory,
             DiskSpace disk,
@@ -58,6 +61,7 @@ class MessageBatchService {
             CommitOrder commitOrder) {
         this.standard = standard;
         this.fifo = fifo;
+        this.active = active;
         this.clocks = clocks;
         this.memory = memory;
         this.disk = disk;
@@ -199,16 +203,24 @@ class MessageBatchService {
             Iterator<ClaimResult> results = standard.claim(
                             onStandard.stream().map(ClaimJob::requiredRequest).toList(), times, budget)
                     .iterator();
-            onStandard.forEach(job -> job.claimed(results.next(), memory));
+            onStandard.forEach(job -> finish(job, results.next()));
             for (ClaimJob job :
                     filter(wanted, each -> each.requiredRequest().queue().isFifo())) {
                 ClaimRequest request = job.requiredRequest();
                 ClaimResult result =
                         fifo.claim(request, clocks.now(request.queue().account()), budget.left());
                 budget.spend(result.bytes());
-                job.claimed(result, memory);
+                finish(job, result);
             }
         }
+    }
+
+    /** A claim may have deleted expired messages, which must never happen by an outdated retention period. */
+    private void finish(ClaimJob job, ClaimResult result) {
+        if (!result.expired().isEmpty()) {
+            active.requireCurrent(List.of(job.requiredRequest().queue()));
+        }
+        job.claimed(result, memory);
     }
 
     private static <J> List<J> filter(Collection<J> all, Predicate<J> condition) {

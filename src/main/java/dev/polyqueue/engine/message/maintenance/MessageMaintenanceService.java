@@ -11,12 +11,14 @@ import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Mov
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.transaction.CommitOrder;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 
 /**
@@ -60,6 +62,12 @@ public class MessageMaintenanceService {
         this.clocks = clocks;
         this.commitOrder = commitOrder;
         this.observer = observer;
+    }
+
+    /** A restore brings back rows that were removed before. */
+    @EventListener(DatabaseReplacedEvent.class)
+    void startOver() {
+        fifoStateRemovedUntil = 0;
     }
 
     /** Removes messages whose retention period is over. */

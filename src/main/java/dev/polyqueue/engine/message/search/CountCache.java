@@ -9,6 +9,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -82,6 +84,11 @@ class CountCache {
         this.maxWait = timeouts.request();
         this.clocks = clocks;
         clocks.onChange(changed -> counters.values().removeIf(counter -> changed.test(counter.account)));
+    }
+
+    @EventListener(DatabaseReplacedEvent.class)
+    void clear() {
+        counters.clear();
     }
 
     MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
