@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
  *   <li>after a commit that has made messages visible, by {@link #wake} or {@link #wakeAt};
  *   <li>by its list's alarm, when a hidden message becomes visible;
  *   <li>by a notification from another server, or by {@link #poll} if that was lost;
- *   <li>when its queue changes, its account's clock is moved, or the database is replaced.
+ *   <li>when its queue changes, or its account's clock is moved.
  * </ul>
  */
 @Component
@@ -176,8 +176,8 @@ public final class ReceiverRegistry implements QueueListener {
 
     /** A restore brings back messages at any position. */
     @EventListener(DatabaseReplacedEvent.class)
-    void wakeAll() {
-        all().forEach(list -> list.wake(0));
+    void makeNextPollFull() {
+        fullPollDue = System.nanoTime();
     }
 
     /** Ends all current and future waits, because the server is about to stop. */

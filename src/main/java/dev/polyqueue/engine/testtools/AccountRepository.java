@@ -80,7 +80,7 @@ class AccountRepository {
             """;
 
     private static final String RAISE_VERSIONS =
-            "UPDATE queue SET version = version + 1 WHERE account = :account RETURNING id";
+            "UPDATE queue SET version = greatest(version + 1, :since) WHERE account = :account RETURNING id";
 
     private static final String DELETE_BULK_TASKS = "DELETE FROM bulk_task WHERE account = :account";
 
@@ -461,7 +461,7 @@ class AccountRepository {
         jdbc.sql(DELETE_BULK_TASKS).param("account", account).update();
         jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
         jdbc.sql(PURGE).param("account", account).param("since", since).update();
-        Set<Long> queueIds = ids(jdbc.sql(RAISE_VERSIONS).param("account", account));
+        Set<Long> queueIds = ids(jdbc.sql(RAISE_VERSIONS).param("account", account).param("since", since));
         discardPushes(account);
         deleteFunctions(account, true);
         remove(account, null, Long.MAX_VALUE, since);

@@ -71,7 +71,11 @@ class DatabaseReloader implements SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         fence.onClose(() -> reloadAfter(Duration.ZERO));
         fence.open(transactions.call(() -> {
-            tablesAtStartup = tables();
+            // The schema may also hold other people's tables, whose keys come and go.
+            String migrations = new MigratedSchema().source();
+            tablesAtStartup = tables().stream()
+                    .filter(table -> migrations.contains("CREATE TABLE " + table.name + " ("))
+                    .toList();
             return identity();
         }));
     }

@@ -3,6 +3,7 @@ package dev.polyqueue.platform.push;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.log.LogRateLimiter;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.event.EventListener;
 
 /**
  * Logs when pushes to a subscription begin to fail and when they succeed again, each at most once a minute per
@@ -54,6 +56,12 @@ public final class PushLog {
         this.delayedExecutor = delayedExecutor;
         this.warnings = warnings;
         this.logLimiter = LogRateLimiter.oncePerMinute(nanoTime);
+    }
+
+    /** After a restore, a new subscription can get the ID of a lost one. */
+    @EventListener(DatabaseReplacedEvent.class)
+    void forgetSubscriptions() {
+        bySubscription.clear();
     }
 
     /** @param reason the cause of the failure, appended to the log message */

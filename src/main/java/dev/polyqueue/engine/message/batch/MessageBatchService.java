@@ -215,9 +215,9 @@ class MessageBatchService {
         }
     }
 
-    /** A claim may have deleted expired messages, which must never happen by an outdated retention period. */
+    /** A claim must not expire or dead-letter messages by settings that are out of date. */
     private void finish(ClaimJob job, ClaimResult result) {
-        if (!result.expired().isEmpty()) {
+        if (!result.expired().isEmpty() || result.deadLettered() > 0) {
             active.requireCurrent(List.of(job.requiredRequest().queue()));
         }
         job.claimed(result, memory);
