@@ -56,6 +56,7 @@ final class PgBouncer implements AutoCloseable {
                 auth_type = any
                 pool_mode = %s
                 default_pool_size = %d
+                ignore_startup_parameters = search_path
                 server_login_retry = 0.2
                 """.formatted(
                         target.name(),

@@ -1,6 +1,7 @@
 package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.ServerProcess;
@@ -139,6 +140,13 @@ class PgBouncerIT {
             assertThat(server.awaitExit()).isOne();
             assertThat(server.output()).contains("prepareThreshold=0");
         }
+    }
+
+    @Test
+    void theServerDoesNotStartIfThePoolerDropsItsSchema() {
+        assertThatThrownBy(() -> Node.start(Sql.withParameter(pooled, "currentSchema=own"))
+                        .close())
+                .hasStackTraceContaining("ALTER ROLE ... SET search_path = own");
     }
 
     @Test

@@ -57,6 +57,11 @@ final class ReplicatedPostgres implements AutoCloseable {
         return new TestDatabase("polyqueue", url, primary.username(), primary.password());
     }
 
+    /** Both hosts with their ports, in the order that makes a client meet the standby first. */
+    String standbyAndPrimary() {
+        return address(standby).getAuthority() + "," + address(primary).getAuthority();
+    }
+
     /** Lets commits wait until the standby has them on disk. */
     void replicateSynchronously() throws SQLException {
         query(primary, "ALTER SYSTEM SET synchronous_standby_names = '*'");

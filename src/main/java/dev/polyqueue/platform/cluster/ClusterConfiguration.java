@@ -6,7 +6,6 @@ import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.database.DatabaseStart;
-import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -33,8 +32,8 @@ class ClusterConfiguration {
             return WakeupNotifier.NONE;
         }
         return new PostgresWakeupNotifier(
-                () -> database.connect(
-                        DatabaseStatistics.LISTENER, settings.database().timeout()),
+                () -> database.connectListener(settings.database().timeout()),
+                database.installationName(),
                 jdbc,
                 new TransactionTemplate(transactions),
                 cluster.serverNumber());

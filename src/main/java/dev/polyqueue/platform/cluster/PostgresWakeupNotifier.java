@@ -34,7 +34,6 @@ import org.springframework.transaction.support.TransactionOperations;
 final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresWakeupNotifier.class);
-    static final String CHANNEL = "polyqueue";
     private static final int IDS_PER_NOTICE = 350; // a payload has less than 8,000 bytes
     /** The payload that announces a change to queues. Any other number is a queue ID. */
     private static final long QUEUES = 0;
@@ -55,6 +54,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
     }
 
     private final Connector connector;
+    private final String channel;
     private final JdbcClient jdbc;
     private final TransactionOperations transactions;
     private final String serverNumber;
@@ -65,9 +65,18 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
-    /** @param serverNumber this server's number, used to ignore its own notifications */
-    PostgresWakeupNotifier(Connector connector, JdbcClient jdbc, TransactionOperations transactions, int serverNumber) {
+    /**
+     * @param channel an unquoted identifier that no other installation in the database uses
+     * @param serverNumber this server's number, used to ignore its own notifications
+     */
+    PostgresWakeupNotifier(
+            Connector connector,
+            String channel,
+            JdbcClient jdbc,
+            TransactionOperations transactions,
+            int serverNumber) {
         this.connector = connector;
+        this.channel = channel;
         this.jdbc = jdbc;
         this.transactions = transactions;
         this.serverNumber = Integer.toString(serverNumber);
@@ -142,7 +151,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
                 String notice =
                         ids.stream().map(String::valueOf).collect(Collectors.joining(",", serverNumber + ":", ""));
                 transactions.executeWithoutResult(status -> jdbc.sql("SELECT pg_notify(?, ?)")
-                        .params(CHANNEL, notice)
+                        .params(channel, notice)
                         .query(row -> {}));
             }
             TimeUnit.MILLISECONDS.sleep(THROTTLE_MILLIS);
@@ -164,7 +173,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
     private void receiveNotifications() throws SQLException {
         try (Connection connection = connector.connect();
                 Statement statement = connection.createStatement()) {
-            statement.execute("LISTEN " + CHANNEL);
+            statement.execute("LISTEN " + channel);
             PGConnection notifications = connection.unwrap(PGConnection.class);
             while (!closed) {
                 PGNotification[] received = notifications.getNotifications(LISTEN_MILLIS);

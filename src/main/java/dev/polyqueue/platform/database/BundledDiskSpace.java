@@ -89,7 +89,7 @@ final class BundledDiskSpace implements DiskSpace {
             return;
         }
         // Bypasses the pool, because VACUUM cannot run in a transaction
-        try (Connection connection = database.connect("polyqueue vacuum", VACUUM_TIMEOUT)) {
+        try (Connection connection = database.database().connect("polyqueue vacuum", VACUUM_TIMEOUT)) {
             JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
             jdbc.sql(VACUUM).update();
             jdbc.sql("CHECKPOINT").update();

@@ -10,6 +10,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /** Chooses the database and starts it before Spring creates the first bean, so that both start in parallel. */
 public final class DatabaseInitializer implements ApplicationContextInitializer<GenericApplicationContext> {
@@ -47,7 +48,11 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
         Map<String, String> properties = Binder.get(environment)
                 .bind(DRIVER_PROPERTIES, Bindable.mapOf(String.class, String.class))
                 .orElseGet(Map::of);
-        Database database = Database.parse(given.url(), given.user(), given.password());
-        return new ExternalDatabase(database.withProperties(properties), given.startupWait());
+        Database database =
+                DatabaseUrl.parse(given.url(), given.user(), given.password()).withProperties(properties);
+        String passwordFile = given.passwordFile();
+        return new ExternalDatabase(
+                StringUtils.hasText(passwordFile) ? database.withPasswordFile(passwordFile) : database,
+                given.startupWait());
     }
 }

@@ -10,10 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGProperty;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Starts the bundled database or waits for an external one, in a background thread. The getters block until it accepts
@@ -32,6 +35,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     private volatile boolean sharesSessions;
     private volatile boolean hasCitus;
     private volatile int version;
+    private volatile String installationName = Database.APPLICATION_NAME;
 
     /** @param nodes the Citus nodes, as hosts with optional ports */
     DatabaseStart(DatabaseSource source, List<String> nodes) {
@@ -85,6 +89,11 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     private void inspect(Database database) {
         try (Connection connection = database.connect()) {
             version = connection.getMetaData().getDatabaseMajorVersion();
+            JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
+            checkEncoding(database, jdbc);
+            SearchPath path = SearchPath.of(jdbc);
+            checkSearchPath(database, path);
+            installationName = path.installationName();
             hasCitus = CitusSetup.isInstalled(connection);
             CitusSetup.findMistake(
                             database.display(),
@@ -98,6 +107,41 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
             throw new DatabaseSetupException(
                     "Cannot query the database " + database.display() + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Other encodings cannot store every name and tag. SQL_ASCII stores any bytes, but JSON and text functions fail. */
+    private static void checkEncoding(Database database, JdbcClient jdbc) {
+        String encoding = jdbc.sql("SHOW server_encoding").query(String.class).single();
+        if (!encoding.equals("UTF8")) {
+            throw new DatabaseSetupException("The database " + database.display() + " has the encoding " + encoding
+                    + ", but Polyqueue needs UTF8. Create another database with CREATE DATABASE ... TEMPLATE template0"
+                    + " ENCODING 'UTF8' LOCALE 'C', and point POLYQUEUE_DATABASE_URL at it. To keep existing queues,"
+                    + " copy them with pg_dump.");
+        }
+    }
+
+    /** A pooler can be told to ignore the driver's search path. The server would then use someone else's schema. */
+    private static void checkSearchPath(Database database, SearchPath path) {
+        String wanted = database.driverProperty(PGProperty.CURRENT_SCHEMA);
+        if (wanted != null && !path.matches(wanted)) {
+            throw new DatabaseSetupException("The parameter currentSchema has no effect on the database "
+                    + database.display() + ", probably because a connection pooler drops it. Remove it, and run"
+                    + " ALTER ROLE ... SET search_path = " + wanted + " instead.");
+        }
+    }
+
+    /**
+     * Identifies this installation among those in the database's other schemas, as a notification channel and as the
+     * default application name. It needs no quotes in SQL.
+     */
+    public String installationName() {
+        database();
+        return installationName;
+    }
+
+    /** The application name of the connections on which this installation's servers listen for notifications. */
+    String listenerName() {
+        return installationName() + " listener";
     }
 
     /**
@@ -134,12 +178,19 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
     }
 
     /**
-     * Opens a connection outside the connection pool.
+     * Opens a connection outside the connection pool, on which the server can listen for notifications.
      *
      * @param timeout how long to wait for the login and for each response
      */
-    public Connection connect(String applicationName, Duration timeout) throws SQLException {
-        return database().connect(applicationName, timeout);
+    public Connection connectListener(Duration timeout) throws SQLException {
+        Connection connection = database().connect(listenerName(), timeout);
+        try {
+            connection.setClientInfo("ApplicationName", listenerName()); // even if the URL has another name
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
     }
 
     Database database() {

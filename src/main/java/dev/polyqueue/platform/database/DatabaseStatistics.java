@@ -31,9 +31,6 @@ public class DatabaseStatistics {
             SELECT current_setting('server_version') AS version, pg_database_size(current_database()) AS bytes
             """;
 
-    /** The application name of the connection on which a server listens for notifications. */
-    public static final String LISTENER = Database.APPLICATION_NAME + " listener";
-
     private static final String SERVERS = """
             SELECT host(client_addr) AS address, extract(epoch FROM backend_start) * 1000 AS since FROM pg_stat_activity
             WHERE application_name = :listener AND datname = current_database()
@@ -67,11 +64,13 @@ public class DatabaseStatistics {
     private final JdbcClient jdbc;
     private final CitusRepository citus;
     private final Distribution distribution;
+    private final String listenerName;
 
-    DatabaseStatistics(JdbcClient jdbc, CitusRepository citus, Distribution distribution) {
+    DatabaseStatistics(JdbcClient jdbc, CitusRepository citus, Distribution distribution, DatabaseStart start) {
         this.jdbc = jdbc;
         this.citus = citus;
         this.distribution = distribution;
+        this.listenerName = start.listenerName();
     }
 
     /** Runs a query on the Citus workers, and returns the rows of those that respond by host and port. */
@@ -108,12 +107,12 @@ public class DatabaseStatistics {
     public record Server(@Nullable String address, long since) {}
 
     /**
-     * Lists the servers that share the database, by their listener connections. Empty if the servers do not use
+     * Lists the servers that share the schema, by their listener connections. Empty if the servers do not use
      * notifications, as with the bundled database.
      */
     public List<Server> servers() {
         return jdbc.sql(SERVERS)
-                .param("listener", LISTENER)
+                .param("listener", listenerName)
                 .query((row, n) -> new Server(row.getString("address"), row.getLong("since")))
                 .list();
     }

@@ -81,7 +81,7 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
 
     private DataSource supervise(HikariDataSource pool, boolean toWorkers) {
         DatabaseTimeouts limits = timeouts.getObject();
-        addDriverDefaults(pool, limits);
+        addDriverDefaults(pool, limits, start.getObject());
         int version = start.getObject().version();
         Distribution tables = distribution.getObject();
         TransactionSettings plain = TransactionSettings.plain(limits);
@@ -96,11 +96,12 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         return dataSource;
     }
 
-    private static void addDriverDefaults(HikariDataSource pool, DatabaseTimeouts timeouts) {
+    private static void addDriverDefaults(HikariDataSource pool, DatabaseTimeouts timeouts, DatabaseStart start) {
         // The socket timeout is only a backstop for abandoned logins. SupervisedDataSource aborts calls sooner.
         Duration longestCall = timeouts.request().plusSeconds(2L * DatabaseTimeouts.WHOLE_QUEUE_SECONDS);
-        Properties defaults = Database.driverProperties(Database.APPLICATION_NAME, Duration.ofSeconds(5), longestCall);
+        Properties defaults = Database.driverProperties(start.installationName(), Duration.ofSeconds(5), longestCall);
         defaults.setProperty("prepareThreshold", "1");
+        defaults.putAll(start.database().properties());
         defaults.forEach(pool.getDataSourceProperties()::putIfAbsent);
     }
 

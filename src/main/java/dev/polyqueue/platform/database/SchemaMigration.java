@@ -4,17 +4,21 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.database.citus.CitusSetup;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.CoreErrorCode;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.flywaydb.core.api.output.MigrateResult;
 import org.flywaydb.core.internal.exception.FlywayMigrateException;
@@ -42,8 +46,14 @@ class SchemaMigration implements FlywayMigrationStrategy {
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
     private static final int LOCK_KEY = 7_814_706;
 
-    /** Serializes the migrations of servers that start at the same time. */
-    private static final String LOCK = "SELECT pg_advisory_xact_lock(" + LOCK_KEY + ")";
+    /** The errors for a table or other object whose name is taken. */
+    private static final Set<String> DUPLICATE_NAME = Set.of("42P07", "42710");
+
+    private static final String USE_OWN_SCHEMA =
+            "Set POLYQUEUE_DATABASE_URL to an empty database, or create a schema and add ?currentSchema=name to the URL.";
+
+    /** Serializes the migrations of servers that start at the same time on the same schema. */
+    private static final String LOCK = "SELECT pg_advisory_xact_lock(" + LOCK_KEY + ", hashtext(?))";
 
     /**
      * Detects a restored dump of a Citus cluster: its tables are ordinary ones, although Flyway's history says that
@@ -54,10 +64,21 @@ class SchemaMigration implements FlywayMigrationStrategy {
               AND NOT EXISTS (SELECT 1 FROM pg_dist_partition WHERE logicalrelid = to_regclass('coordinator_write'))
             """;
 
-    private static final String CREATE_PERMISSION = """
-            SELECT coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS allowed,
-              coalesce(current_schema(), 'public') AS schema, current_user AS role
+    /** Also finds a schema whose name differs only in case, because unquoted names are folded to lower case. */
+    private static final String SCHEMA_PERMISSION = """
+            SELECT nspname AS schema, has_schema_privilege(oid, 'USAGE') AND has_schema_privilege(oid, 'CREATE') AS allowed
+            FROM pg_namespace WHERE lower(nspname) = lower(:schema) ORDER BY nspname <> :schema LIMIT 1
             """;
+
+    /** Lists a few tables, apart from Flyway's history and those that belong to an extension. */
+    private static final String TABLES = """
+            SELECT relname FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
+            WHERE nspname = :schema AND relkind IN ('r', 'p') AND relname <> :history AND NOT EXISTS (
+              SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype = 'e')
+            ORDER BY relname LIMIT 3
+            """;
+
+    private record SchemaPermission(String schema, boolean allowed) {}
 
     private final String database;
     private final @Nullable Path bundledData;
@@ -93,14 +114,24 @@ class SchemaMigration implements FlywayMigrationStrategy {
 
     private void migrate(Flyway configured, DataSource transaction, boolean citus) {
         Configuration configuration = configured.getConfiguration();
-        Flyway flyway = Flyway.configure(configuration.getClassLoader())
+        JdbcClient jdbc = JdbcClient.create(transaction);
+        SearchPath path = SearchPath.of(jdbc);
+        String flywaySchema = flywaySchema(configuration);
+        String schema = flywaySchema == null ? path.schema() : flywaySchema;
+        if (flywaySchema == null && path.current() == null) {
+            checkCreatePermission(jdbc, schema);
+        }
+        FluentConfiguration adapted = Flyway.configure(configuration.getClassLoader())
                 .configuration(configuration)
                 .dataSource(transaction)
-                .placeholders(Map.of("citus", Boolean.toString(citus)))
-                .load();
-        JdbcClient jdbc = JdbcClient.create(transaction);
+                .placeholders(Map.of("citus", Boolean.toString(citus)));
+        if (!configuration.isBaselineOnMigrate()) {
+            // Otherwise Flyway refuses a schema that contains anything at all, such as a hosting provider's function
+            adapted.baselineOnMigrate(true).baselineVersion("0");
+        }
+        Flyway flyway = adapted.load();
         if (citus && jdbc.sql(IS_RESTORED_DUMP).query(Boolean.class).single()) {
-            jdbc.sql(LOCK).query(row -> {});
+            jdbc.sql(LOCK).param(schema).query(row -> {});
             jdbc.sql("DELETE FROM " + configuration.getTable() + " WHERE script = 'R__distribute.sql'")
                     .update();
         }
@@ -108,10 +139,13 @@ class SchemaMigration implements FlywayMigrationStrategy {
         if (flyway.validateWithResult().validationSuccessful) {
             return;
         }
-        if (configuration.getDefaultSchema() == null && configuration.getSchemas().length == 0) {
-            checkCreatePermission(jdbc);
+        if (flywaySchema == null) {
+            checkCreatePermission(jdbc, schema);
         }
-        jdbc.sql(LOCK).query(row -> {});
+        jdbc.sql(LOCK).param(schema).query(row -> {});
+        if (!configuration.isBaselineOnMigrate() && flyway.info().applied().length == 0) {
+            checkNoTables(jdbc, schema, configuration.getTable());
+        }
         MigrateResult result = flyway.migrate();
         if (result.targetSchemaVersion != null) {
             log.info("Migrated the database schema to version {}", result.targetSchemaVersion);
@@ -120,31 +154,64 @@ class SchemaMigration implements FlywayMigrationStrategy {
         }
     }
 
+    /** The schema in Flyway's own settings, which Flyway creates if it is missing. */
+    private static @Nullable String flywaySchema(Configuration configuration) {
+        return configuration.getDefaultSchema() == null && configuration.getSchemas().length > 0
+                ? configuration.getSchemas()[0]
+                : configuration.getDefaultSchema();
+    }
+
     /** Fails at once with advice. Flyway would retry for ten seconds, and then not say what to do. */
-    private void checkCreatePermission(JdbcClient jdbc) {
-        jdbc.sql(CREATE_PERMISSION).query(row -> {
-            if (!row.getBoolean("allowed")) {
-                String role = row.getString("role");
-                throw new DatabaseSetupException(
-                        "The user " + role + " does not have permission to create tables in the database " + database
-                                + ". Run this as the database's owner: GRANT USAGE, CREATE ON SCHEMA \""
-                                + row.getString("schema") + "\" TO \"" + role + "\".");
-            }
-        });
+    private void checkCreatePermission(JdbcClient jdbc, String schema) {
+        String role = jdbc.sql("SELECT current_user").query(String.class).single();
+        String missing = "The schema " + quoted(schema) + " does not exist in the database " + database;
+        SchemaPermission found = jdbc.sql(SCHEMA_PERMISSION)
+                .param("schema", schema)
+                .query(SchemaPermission.class)
+                .optional()
+                .orElseThrow(
+                        () -> new DatabaseSetupException(missing + ". Run this as the database's owner: CREATE SCHEMA "
+                                + quoted(schema) + " AUTHORIZATION " + quoted(role) + "."));
+        if (!found.schema().equals(schema)) {
+            throw new DatabaseSetupException(missing + ", but " + quoted(found.schema())
+                    + " does. To use it, write its name in quotes: currentSchema="
+                    + URLEncoder.encode(quoted(found.schema()), StandardCharsets.UTF_8)
+                            .replace("+", "%20") + ".");
+        }
+        if (!found.allowed()) {
+            throw new DatabaseSetupException(
+                    "The user " + role + " does not have permission to create tables in the database " + database
+                            + ". Run this as the database's owner: GRANT USAGE, CREATE ON SCHEMA " + quoted(schema)
+                            + " TO " + quoted(role) + ".");
+        }
+    }
+
+    /** Tables suggest a mistake in the URL. Functions, types, views and extensions are common in new databases. */
+    private void checkNoTables(JdbcClient jdbc, String schema, String history) {
+        List<String> tables = jdbc.sql(TABLES)
+                .param("schema", schema)
+                .param("history", history)
+                .query((row, n) -> row.getString("relname"))
+                .list();
+        if (!tables.isEmpty()) {
+            throw new DatabaseSetupException("The schema " + quoted(schema) + " of the database " + database
+                    + " contains another application's tables, such as " + String.join(", ", tables) + ". "
+                    + USE_OWN_SCHEMA);
+        }
+    }
+
+    private static String quoted(String identifier) {
+        return '"' + identifier.replace("\"", "\"\"") + '"';
     }
 
     /** Says why the schema cannot be used and what to do. Flyway's messages are long and refer to its own commands. */
     private String explain(Exception failure) {
-        if (failure instanceof FlywayException flyway
-                && flyway.getErrorCode() == CoreErrorCode.NON_EMPTY_SCHEMA_WITHOUT_SCHEMA_HISTORY_TABLE) {
-            return "The database " + database
-                    + " contains another application's tables. Set POLYQUEUE_DATABASE_URL to an empty database"
-                    + " that only Polyqueue uses.";
-        }
         if (failure instanceof FlywayValidateException) {
             String cannotContinue = " created by an incompatible version of Polyqueue. Run that version instead, or ";
             return bundledData == null
                     ? "The tables in the database " + database + " were" + cannotContinue + "use an empty database."
+                            + " If they belong to another application that uses Flyway, create a schema and add"
+                            + " ?currentSchema=name to the URL."
                     : "The data in " + bundledData.toAbsolutePath() + " was" + cannotContinue
                             + "delete that directory, which deletes all queues and messages.";
         }
@@ -153,6 +220,10 @@ class SchemaMigration implements FlywayMigrationStrategy {
             return "Cannot read the schema of the database " + database + ": " + oneLine(sql)
                     + ". The tables belong to another user. Set POLYQUEUE_DATABASE_USER to that user, or change the "
                     + "owner of the tables (REASSIGN OWNED BY ... TO ...).";
+        }
+        if (sql != null && DUPLICATE_NAME.contains(String.valueOf(sql.getSQLState()))) {
+            return "A name that Polyqueue needs is taken in the database " + database + ": " + Outage.reason(sql) + ". "
+                    + USE_OWN_SCHEMA;
         }
         Outage outage = Outage.of(failure);
         if (outage != null) {

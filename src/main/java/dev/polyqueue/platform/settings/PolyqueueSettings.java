@@ -90,9 +90,12 @@ public record PolyqueueSettings(
      * The settings {@code polyqueue.database.*}.
      *
      * @param url the PostgreSQL database to use instead of the bundled one: {@code jdbc:postgresql://host:5432/name} or
-     *     {@code postgres://user:password@host:5432/name}
+     *     {@code postgres://user:password@host:5432/name}. Add {@code ?currentSchema=name} to use a schema in a shared
+     *     database
      * @param user the database user, if it is not in the URL
      * @param password the database password, if it is not in the URL
+     * @param passwordFile a file that contains the database password. It is read for each new connection, so the
+     *     password can change without a restart
      * @param nodes the Citus nodes that handle sends, receives and deletes, such as
      *     {@code worker-1:5432,worker-2:5432}. Each connection picks one that responds. By default, everything goes
      *     through the coordinator in the URL
@@ -108,6 +111,7 @@ public record PolyqueueSettings(
             @Nullable String url,
             @Nullable String user,
             @Nullable String password,
+            @Nullable String passwordFile,
             @DefaultValue List<String> nodes,
 
             @Name("wait") @DefaultValue("60s") @DurationMin(message = "must not be negative")
@@ -132,6 +136,7 @@ public record PolyqueueSettings(
             if (!StringUtils.hasText(url)) {
                 refuseWithoutUrl("user", user);
                 refuseWithoutUrl("password", password);
+                refuseWithoutUrl("password-file", passwordFile);
                 refuseWithoutUrl("nodes", String.join(",", nodes));
             }
         }

@@ -38,6 +38,7 @@ class PostgresWakeupNotifierIT {
     private static PostgresWakeupNotifier node(TestDatabase database, int number) {
         JdbcClient jdbc =
                 JdbcClient.create(new DriverManagerDataSource(database.url(), database.user(), database.password()));
-        return new PostgresWakeupNotifier(database::connect, jdbc, TransactionOperations.withoutTransaction(), number);
+        return new PostgresWakeupNotifier(
+                database::connect, "polyqueue", jdbc, TransactionOperations.withoutTransaction(), number);
     }
 }

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SchemaIT {
 
@@ -48,9 +50,49 @@ class SchemaIT {
         execute("CREATE TABLE theirs (x int)");
         assertThatThrownBy(() -> migrate("db/schema-test", target))
                 .isInstanceOf(DatabaseSetupException.class)
-                .hasMessage("The database " + target.jdbcUrl() + " contains another application's tables. "
-                        + "Set POLYQUEUE_DATABASE_URL to an empty database that only Polyqueue uses.");
+                .hasMessageContainingAll("contains another application's tables, such as theirs.", "?currentSchema=");
         assertThat(tables(database)).containsExactly("theirs");
+    }
+
+    /** Extensions such as PostGIS bring tables of their own. */
+    @Test
+    void extensionsAndObjectsOtherThanTablesAreNoObstacle() throws SQLException {
+        execute("""
+                CREATE TYPE mood AS ENUM ('good');
+                CREATE SEQUENCE counter;
+                CREATE VIEW overview AS SELECT 1;
+                CREATE TABLE of_extension (x int);
+                ALTER EXTENSION plpgsql ADD TABLE of_extension
+                """);
+        migrate("db/schema-test", target);
+        migrate("db/schema-test", target);
+        assertThat(tables(database)).containsExactly("first", "flyway_schema_history", "of_extension", "second");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE VIEW second AS SELECT 1", "CREATE TYPE second AS ENUM ('good')"})
+    void aNameThatIsTakenIsReportedAndNothingIsCreated(String theirs) throws SQLException {
+        execute(theirs);
+        assertThatThrownBy(() -> migrate("db/schema-test", target))
+                .hasMessageContainingAll("\"second\" already exists", "?currentSchema=");
+        assertThat(tables(database)).isEmpty();
+    }
+
+    @Test
+    void aSchemaThatCannotBeUsedIsReportedWithTheCure() throws SQLException {
+        execute("CREATE SCHEMA closed; CREATE SCHEMA \"Mixed\"");
+        Database guest = guest("schema_guest_3");
+        Map.of(
+                        "missing", "CREATE SCHEMA \"missing\" AUTHORIZATION \"schema_guest_3\"",
+                        "Mixed", "currentSchema=%22Mixed%22",
+                        "closed", "GRANT USAGE, CREATE ON SCHEMA \"closed\" TO")
+                .forEach((schema, cure) -> assertThatThrownBy(() -> migrate("db/schema-test", in(schema, guest)))
+                        .isInstanceOf(DatabaseSetupException.class)
+                        .hasMessageContaining(cure));
+    }
+
+    private static Database in(String schema, Database database) {
+        return new Database(database.jdbcUrl() + "?currentSchema=" + schema, database.user(), database.password());
     }
 
     @Test
@@ -59,7 +101,7 @@ class SchemaIT {
         execute("UPDATE flyway_schema_history SET checksum = 1; DELETE FROM flyway_schema_history WHERE version = '2'");
         assertThatThrownBy(() -> migrate("db/schema-test", target))
                 .isInstanceOf(DatabaseSetupException.class)
-                .hasMessage(
+                .hasMessageStartingWith(
                         "The tables in the database " + target.jdbcUrl()
                                 + " were created by an incompatible version of Polyqueue. Run that version instead, or use an empty database.");
     }
@@ -116,13 +158,16 @@ class SchemaIT {
     }
 
     @Test
-    void aServerWithNothingToMigrateDoesNotWaitForAnotherOne() throws Exception {
+    void aServerWaitsForAnotherOneOnlyIfItMustMigrateTheSameSchema() throws Exception {
         migrate("db/schema-test", target);
+        execute("CREATE SCHEMA other");
         try (Connection frozen = database.connect();
                 Statement statement = frozen.createStatement()) {
-            statement.execute("SELECT pg_advisory_lock(7814706)");
+            statement.execute("SELECT pg_advisory_lock(7814706, hashtext('public'))");
 
             assertThat(CompletableFuture.runAsync(() -> migrate("db/schema-test", target)))
+                    .succeedsWithin(Duration.ofMinutes(1));
+            assertThat(CompletableFuture.runAsync(() -> migrate("db/schema-test", in("other", target))))
                     .succeedsWithin(Duration.ofMinutes(1));
         }
     }
