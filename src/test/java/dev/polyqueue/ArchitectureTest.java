@@ -469,7 +469,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(ApiDocument|FilterVisitor|JsonApi|Limits|LingeringSocketFactory|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
+                                    ".*\\.(ApiDocument|FilterVisitor|JsonApi|Limits|LingeringSocketFactory|PasswordFile|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

@@ -36,6 +36,7 @@ final class SqlRecipe {
 
     private static void clear(Statement statement) throws SQLException {
         statement.execute("DROP DATABASE IF EXISTS " + OTHER);
+        statement.execute("DO $$ BEGIN DROP OWNED BY " + OTHER + "; EXCEPTION WHEN undefined_object THEN END $$");
         statement.execute("DROP ROLE IF EXISTS " + OTHER);
     }
 }
