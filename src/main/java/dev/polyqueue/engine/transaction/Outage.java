@@ -29,7 +29,7 @@ public enum Outage {
             "Check POLYQUEUE_DATABASE_URL and POLYQUEUE_DATABASE_USER, and that PostgreSQL allows this connection"),
     PASSWORD_REFUSED(
             "The database rejected the password",
-            "Check POLYQUEUE_DATABASE_URL, POLYQUEUE_DATABASE_USER and POLYQUEUE_DATABASE_PASSWORD or the password file"),
+            "Check POLYQUEUE_DATABASE_URL, POLYQUEUE_DATABASE_USER and POLYQUEUE_DATABASE_PASSWORD or its file"),
     PERMISSION_MISSING(
             "The database user is missing a permission",
             "Grant the permission, or make POLYQUEUE_DATABASE_USER the owner of the tables"),

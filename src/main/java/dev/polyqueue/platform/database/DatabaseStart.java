@@ -109,7 +109,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
         }
     }
 
-    /** Other encodings cannot store every name and tag. SQL_ASCII stores any bytes, but JSON and text functions fail. */
+    /** Other encodings cannot store every name and tag. SQL_ASCII stores any bytes, but breaks JSON escapes. */
     private static void checkEncoding(Database database, JdbcClient jdbc) {
         String encoding = jdbc.sql("SHOW server_encoding").query(String.class).single();
         if (!encoding.equals("UTF8")) {

@@ -50,7 +50,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
     private static final Set<String> DUPLICATE_NAME = Set.of("42P07", "42710");
 
     private static final String USE_OWN_SCHEMA =
-            "Set POLYQUEUE_DATABASE_URL to an empty database, or create a schema and add ?currentSchema=name to the URL.";
+            "Set POLYQUEUE_DATABASE_URL to an empty database, or create a schema and add ?currentSchema=name to it.";
 
     /** Serializes the migrations of servers that start at the same time on the same schema. */
     private static final String LOCK = "SELECT pg_advisory_xact_lock(" + LOCK_KEY + ", hashtext(?))";
@@ -66,7 +66,8 @@ class SchemaMigration implements FlywayMigrationStrategy {
 
     /** Also finds a schema whose name differs only in case, because unquoted names are folded to lower case. */
     private static final String SCHEMA_PERMISSION = """
-            SELECT nspname AS schema, has_schema_privilege(oid, 'USAGE') AND has_schema_privilege(oid, 'CREATE') AS allowed
+            SELECT nspname AS schema,
+              has_schema_privilege(oid, 'USAGE') AND has_schema_privilege(oid, 'CREATE') AS allowed
             FROM pg_namespace WHERE lower(nspname) = lower(:schema) ORDER BY nspname <> :schema LIMIT 1
             """;
 
