@@ -5,7 +5,6 @@ import dev.polyqueue.engine.queue.WakeupNotifier;
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.UniqueIdGenerator;
 import dev.polyqueue.platform.database.DatabaseStart;
-import dev.polyqueue.platform.database.DatabaseStatistics;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import java.security.SecureRandom;
 import org.springframework.context.annotation.Bean;
@@ -32,8 +31,8 @@ class ClusterConfiguration {
             return WakeupNotifier.NONE;
         }
         return new PostgresWakeupNotifier(
-                () -> database.connect(
-                        DatabaseStatistics.LISTENER, settings.database().timeout()),
+                () -> database.connectListener(settings.database().timeout()),
+                database.installationName(),
                 jdbc,
                 new TransactionTemplate(transactions),
                 new SecureRandom().nextInt());
