@@ -2,6 +2,7 @@ import { sessionHeaders } from './session.js';
 
 const ERRORS = new Map([
   ['role', 'Your account does not have a role on this server. Ask the server’s operator for access.'],
+  ['name', 'Your identity provider did not send a user name. Contact the server’s operator.'],
   ['provider', 'Could not log in with your identity provider. Try again, or contact the server’s operator.'],
 ]);
 const NO_ANSWER = 'The server is not responding.';

@@ -39,6 +39,7 @@ import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.engine.transaction.TransactionRunner;
+import dev.polyqueue.platform.http.JsonBody;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;
@@ -57,6 +58,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.xml.stream.XMLInputFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.repository.Repository;
 import org.springframework.jdbc.core.JdbcOperations;
@@ -67,6 +69,10 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
 
 /** Rules for the dependencies between packages. */
 @AnalyzeClasses(packages = "dev.polyqueue", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -437,6 +443,57 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("org.snakeyaml..", "com.typesafe.config..")
             .because("the APIs get parsed values, whatever the format of the file");
+
+    /**
+     * Any other class gets its parser from {@code JsonBody.open}, which knows the caller, the limits and the memory
+     * budget. Do not list a class that reads anything from a request.
+     */
+    @ArchTest
+    static final ArchRule ONLY_JSON_BODY_PARSES_THE_JSON_OF_REQUESTS = noClasses()
+            .that(not(listed(
+                    "platform.http.JsonBody",
+                    // Trees of what the server has written itself
+                    "engine.sql.JsonMapConverter",
+                    "engine.topic.FifoTopicRepository",
+                    "platform.database.DatabaseStatistics",
+                    "api.oci.resource.DefinedTags",
+                    "api.oci.resource.DeletedResourceFinder",
+                    "api.openapi.Supplement",
+                    // Streams with other syntax rules
+                    "api.aws.filter.Element",
+                    "api.aws.lambda.invoke.ErrorObject")))
+            .should()
+            .accessTargetWhere(method(ObjectMapper.class, "read(Tree|Values?|er.*)|create.*Parser")
+                    .or(method(ObjectReader.class, "read.*|create.*Parser"))
+                    .or(method(TokenStreamFactory.class, "create.*Parser"))
+                    .and(DescribedPredicate.describe(
+                            "without a parser",
+                            access -> !(access.getTarget() instanceof CodeUnitAccessTarget target
+                                    && target.getRawParameterTypes().stream().anyMatch(type(JsonParser.class))))));
+
+    /** These keep only a few values. {@code JsonText} also builds trees of limited size, from stored messages. */
+    @ArchTest
+    static final ArchRule FEW_CLASSES_SCAN_JSON_OUTSIDE_THE_MEMORY_BUDGET = noClasses()
+            .that(not(listed(
+                    "platform.http.JsonBody",
+                    "api.aws.protocol.Json",
+                    "api.aws.lambda.poll.BatchResponse",
+                    "admin.JsonText")))
+            .should()
+            .accessTargetWhere(method(JsonBody.class, "scan"));
+
+    @ArchTest
+    static final ArchRule FEW_CLASSES_PARSE_XML_OR_USE_ANOTHER_JSON_LIBRARY = noClasses()
+            .that(not(listed("api.mns.xml.XmlReader", "admin.MessageBodies", "api.openapi")))
+            .should()
+            .dependOnClassesThat(assignableTo(XMLInputFactory.class)
+                    .or(resideInAnyPackage(
+                            "javax.xml.parsers..",
+                            "jakarta.xml.bind..",
+                            "com.fasterxml.jackson.core..",
+                            "com.fasterxml.jackson.databind..",
+                            "org.springframework.boot.json..",
+                            "net.minidev..")));
 
     @ArchTest
     static final ArchRule THE_CACHE_USES_ONLY_THE_JDK = classes()

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin;
 
+import dev.polyqueue.platform.http.JsonBody;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ final class JsonText {
 
     /** Empty unless the text is one JSON value. */
     static Optional<JsonText> parse(String text) {
-        try (JsonParser parser = JSON.createParser(text)) {
+        try (JsonParser parser = JsonBody.scan(text)) {
             if (parser.nextToken() == null) {
                 return Optional.empty();
             }
@@ -138,7 +139,7 @@ final class JsonText {
     /** The value's tree. A very large one is only outlined, as in <code>{"items":...}</code>, and equals no other. */
     JsonNode toNode() {
         if (!read(JsonText::isTooLargeForTree)) {
-            return JSON.readTree(json);
+            return read(JSON::readTree);
         }
         return isArray() ? JSON.createArrayNode().addRawValue(ELLIPSIS) : read(JsonText::outline);
     }
@@ -163,7 +164,7 @@ final class JsonText {
 
     /** @param reader gets a parser at the value's first token */
     private <T> T read(Function<JsonParser, T> reader) {
-        try (JsonParser parser = JSON.createParser(json)) {
+        try (JsonParser parser = JsonBody.scan(json)) {
             parser.nextToken();
             return reader.apply(parser);
         }

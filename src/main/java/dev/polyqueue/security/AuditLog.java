@@ -1,6 +1,7 @@
 package dev.polyqueue.security;
 
 import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.security.keys.UserDirectory;
 import dev.polyqueue.security.login.OidcLoginFailedEvent;
 import jakarta.servlet.AsyncEvent;
@@ -13,10 +14,10 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
@@ -31,9 +32,6 @@ import org.springframework.security.authentication.event.LogoutSuccessEvent;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.web.authentication.WebAuthenticationDetails;
 import org.springframework.stereotype.Component;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Logs logins, and changes and exports made outside the queue APIs. No line contains a password or a message. */
 @Component
@@ -47,7 +45,7 @@ class AuditLog {
      */
     private static final List<String> PARAMETERS = List.of("api", "account", "region", "group");
 
-    private static final List<String> BODY_FIELDS = List.of("name", "displayName", "action");
+    private static final Set<String> BODY_FIELDS = Set.of("name", "displayName", "action");
 
     private static final int MAX_VALUE_LENGTH = 400;
     private static final Pattern UNSAFE = Pattern.compile("[\\p{C}\\p{Z}]");
@@ -153,22 +151,9 @@ class AuditLog {
      */
     private static Map<String, String> bodyFields(HttpServletRequest request) {
         ApiRequest wire = ApiRequest.find(request);
-        if (wire == null || AdminRoutes.IMPORTS.matches(request)) {
-            return Map.of();
-        }
-        Map<String, String> fields = new LinkedHashMap<>();
-        try (JsonParser json = JsonMapper.shared().createParser(wire.body())) {
-            json.nextToken();
-            for (String name = json.nextName(); name != null; name = json.nextName()) {
-                if (json.nextToken().isScalarValue() && BODY_FIELDS.contains(name)) {
-                    fields.put(name, json.getString());
-                }
-                json.skipChildren();
-            }
-        } catch (JacksonException invalid) {
-            // the controller refuses it
-        }
-        return fields;
+        return wire == null || AdminRoutes.IMPORTS.matches(request)
+                ? Map.of()
+                : JsonBody.scalars(wire.body(), BODY_FIELDS);
     }
 
     /**

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.mns.conformance.Receiver;
-import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
@@ -664,9 +663,10 @@ class MemoryLimitIT {
     void aStoredMessageThatIsTooLargeBlocksNoOthersInOci() {
         post(jsonTo("/20210201/queues"), "{\"displayName\": \"oci\", \"compartmentId\": \"any\"}");
         String messages = "/20210201/queues/%s/messages"
-                .formatted(JsonBody.field(
-                        get("/20210201/queues?compartmentId=any").body().getBytes(StandardCharsets.UTF_8),
-                        "items.0.id"));
+                .formatted(JsonMapper.shared()
+                        .readTree(get("/20210201/queues?compartmentId=any").body())
+                        .at("/items/0/id")
+                        .stringValue());
         post(jsonTo(messages), "{\"messages\": [{\"content\": \"oversized\"}, {\"content\": \"first\"}]}");
         enlargeStoredMessages();
 

@@ -33,7 +33,7 @@ import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
 import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 
-/** A server whose OpenID providers are down. There is one provider for each endpoint that can go silent. */
+/** A server whose OpenID providers are down or leave out claims. Each endpoint that can go silent has a provider. */
 @Slow
 class OidcOutageIT {
 
@@ -73,6 +73,32 @@ class OidcOutageIT {
             } finally {
                 provider.stop(0);
             }
+        }
+    }
+
+    /** The provider sends only {@code sub}. Without the scope {@code openid}, even that is not guaranteed. */
+    @Test
+    void aUserWithoutTheNameClaimIsNamedByTheSubjectOrRefusedWithAReason() throws IOException {
+        HttpServer provider = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+        provider.createContext("/", this::answer);
+        provider.start();
+        String[] settings = Stream.of("oidc", "oauth")
+                .flatMap(id -> Stream.concat(
+                        settings(id),
+                        Stream.of(
+                                "spring.security.oauth2.client.provider." + id
+                                        + ".user-name-attribute=preferred_username",
+                                "spring.security.oauth2.client.registration." + id + ".scope="
+                                        + (id.equals("oidc") ? "openid" : "profile"))))
+                .toArray(String[]::new);
+        try (TestServer server = TestServer.start(settings)) {
+            String login = server.url() + "/console/login/oauth2/authorization/";
+            assertThat(browse(login + "oidc").join().uri()).hasPath("/console/");
+            assertThat(browse(login + "oauth").join().uri())
+                    .hasPath("/console/login.html")
+                    .hasQuery("error=name");
+        } finally {
+            provider.stop(0);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerMapping;
@@ -30,10 +31,15 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMappi
  *
  * @param api null for the server's own routes
  * @param request an example without credentials
+ * @param takesBody whether the controller method has a parameter that is read from JSON, XML or a form
  */
-record Route(@Nullable Api api, RawRequest request) {
+record Route(@Nullable Api api, RawRequest request, boolean takesBody) {
 
     static final String SQS_JSON = "application/x-amz-json-1.0";
+
+    Route(@Nullable Api api, RawRequest request) {
+        this(api, request, false);
+    }
 
     /** Asks every handler mapping, and fails if there is one whose routes it cannot list. */
     static List<Route> allOf(TestServer server) throws IOException {
@@ -80,10 +86,18 @@ record Route(@Nullable Api api, RawRequest request) {
                                 parameter.getName() + "=" + Objects.requireNonNullElse(parameter.getValue(), "1"));
                     }
                 }
-                routes.add(new Route(api, api == null ? request : onTheWire(api, request, handler)));
+                routes.add(
+                        new Route(api, api == null ? request : onTheWire(api, request, handler), takesBody(handler)));
             }
         }
         return routes;
+    }
+
+    private static boolean takesBody(HandlerMethod handler) {
+        return Stream.of(handler.getMethodParameters())
+                .anyMatch(parameter -> parameter.hasParameterAnnotation(RequestBody.class)
+                        || parameter.getParameterType().isRecord()
+                                && parameter.getParameterType().getSimpleName().endsWith("Request"));
     }
 
     private static String example(String pattern) {

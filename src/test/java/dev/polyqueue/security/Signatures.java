@@ -98,17 +98,21 @@ final class Signatures {
                 "Date", date, "Authorization", new MNSV4Signer().getAuthorization(key, SECRET, message, "cn-local"));
     }
 
-    /** The section of an API in a keys file. The key {@code all} has all rights, {@code none} none, and {@code list} only that to list. */
+    /**
+     * The section of an API in a keys file. The key {@code all} has all rights and {@code none} has none. The keys
+     * {@code send} and {@code list} may do only that.
+     */
     static String keys(Api api) {
         String entry = api == Api.OCI
                 ? "{id: t/%s/f, publicKey: \""
                         + Clients.PUBLIC_KEY.replace("\r", "").replace("\n", "\\n") + "\", actions: [%s]}"
                 : "{id: %s, secret: " + SECRET + ", actions: [%s]}";
-        return "%s: [%s, %s, %s]\n"
+        return "%s: [%s, %s, %s, %s]\n"
                 .formatted(
                         api.name().toLowerCase(Locale.ROOT),
                         entry.formatted("all", "'*'"),
                         entry.formatted("none", ""),
+                        entry.formatted("send", api == Api.OCI ? "PutMessages" : "SendMessage, Publish*"),
                         entry.formatted("list", api == Api.SQS ? "ListQueue*, ListTopics" : "ListQueue*"));
     }
 }

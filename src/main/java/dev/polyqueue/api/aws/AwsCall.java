@@ -10,7 +10,6 @@ import dev.polyqueue.api.aws.web.Cors;
 import dev.polyqueue.api.aws.web.ProtocolSignals;
 import dev.polyqueue.api.aws.web.RequestBodies;
 import dev.polyqueue.api.dispatch.ApiCall;
-import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
@@ -60,12 +59,7 @@ public abstract class AwsCall extends ApiCall {
     /** The parameters of the query string and of the form body, if any. They are parsed only once. */
     protected final QueryParameters query() {
         if (query == null) {
-            QueryParameters parsed =
-                    QueryParameters.of(request().query(), hasForm() ? RequestBodies.decoded(request()) : NO_FORM);
-            if (!request().tryReserve(parsed.treeBytes())) {
-                throw new OverloadedException();
-            }
-            query = parsed;
+            query = QueryParameters.of(request().query(), hasForm() ? RequestBodies.decoded(request()) : NO_FORM);
         }
         return query;
     }

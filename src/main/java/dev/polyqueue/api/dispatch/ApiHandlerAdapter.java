@@ -1,6 +1,7 @@
 package dev.polyqueue.api.dispatch;
 
 import dev.polyqueue.engine.concurrent.WorkerPool;
+import dev.polyqueue.platform.http.TreeBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,6 +58,7 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
 
     @Override
     protected ServletInvocableHandlerMethod createInvocableHandlerMethod(HandlerMethod method) {
+        TreeBudget.open();
         return method.getBeanType().isAnnotationPresent(ApiController.class)
                 ? new ApiMethod(method)
                 : new PooledMethod(method);
@@ -76,7 +78,7 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
                 return CompletableFuture.completedFuture(direct.call());
             }
             return result instanceof Callable<?> call
-                    ? pools.apply(getBeanType()).submit(call)
+                    ? pools.apply(getBeanType()).submit(TreeBudget.propagateTo(call))
                     : result;
         }
     }

@@ -3,6 +3,7 @@ package dev.polyqueue.api.dispatch;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.BufferedRequest;
+import dev.polyqueue.platform.http.TreeBudget;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 import org.springframework.web.util.WebUtils;
 
 /**
@@ -19,6 +21,8 @@ import org.springframework.web.util.WebUtils;
  */
 @Component
 final class ApiRouter {
+
+    private static final int FREE_PARAMETERS = 100;
 
     private final List<ApiDetector> detectors;
     private final Map<Api, ApiHandlerMapping> mappings;
@@ -50,6 +54,7 @@ final class ApiRouter {
         call.attachTo(request);
         responder.begin(call);
         try {
+            reserveForQuery(call.request());
             Objects.requireNonNull(WebUtils.getNativeRequest(request, BufferedRequest.class))
                     .normalize(call.route(), call.parameters());
             Objects.requireNonNull(mappings.get(call.api())).select(call, request);
@@ -59,5 +64,11 @@ final class ApiRouter {
             responder.fail(call, refused);
             return false;
         }
+    }
+
+    /** Routing and signatures need all parameters of the query string, which has room for thousands. */
+    private static void reserveForQuery(ApiRequest request) {
+        int parameters = StringUtils.countOccurrencesOf(Objects.toString(request.query(), ""), "&");
+        request.reserve((long) Math.max(0, parameters - FREE_PARAMETERS) * TreeBudget.NODE_BYTES);
     }
 }

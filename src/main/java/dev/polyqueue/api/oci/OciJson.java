@@ -37,7 +37,7 @@ import tools.jackson.databind.module.SimpleModule;
  */
 public final class OciJson {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(JsonBody.factory())
+    private static final JsonMapper MAPPER = JsonMapper.builder()
             .changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -62,8 +62,8 @@ public final class OciJson {
         if (body.length == 0) {
             throw OciErrors.cannotParse("The request has no body");
         }
-        try {
-            T value = MAPPER.readValue(body, type);
+        try (JsonParser parser = JsonBody.open(body)) {
+            T value = MAPPER.readValue(parser, type);
             if (value == null) {
                 throw OciErrors.cannotParse("The body must be a JSON object");
             }
@@ -88,10 +88,9 @@ public final class OciJson {
     }
 
     private static void checkSyntax(byte[] body) {
-        try {
-            MAPPER.readTree(body);
-        } catch (JacksonException notJson) {
-            throw OciErrors.cannotParse("The body is not well-formed JSON: " + JsonBody.syntaxError(notJson));
+        String error = JsonBody.findSyntaxError(body);
+        if (error != null) {
+            throw OciErrors.cannotParse("The body is not well-formed JSON: " + error);
         }
     }
 

@@ -36,7 +36,13 @@ public final class MemoryBudget {
      * body that would never fit counts as three eighths of the budget, so that one such request is served at a time.
      */
     public Optional<Reservation> tryReserveForRequest(long bytes) {
-        return tryReserve(Math.min(bytes, maxPerRequest()), limit / 2);
+        return tryReserveForRequest(bytes, 0);
+    }
+
+    /** Like {@link #tryReserveForRequest(long)}, for a request that already holds some bytes. Their sum counts. */
+    public Optional<Reservation> tryReserveForRequest(long bytes, long held) {
+        long total = Math.min(held + bytes, maxPerRequest());
+        return total <= held ? Optional.of(new Reservation(0)) : tryReserve(total - held, maxFor(total, limit / 2));
     }
 
     /** The most bytes that one request should hold. An idle server can always reserve this much. */
@@ -64,11 +70,14 @@ public final class MemoryBudget {
      * throttled.
      */
     public Optional<Reservation> tryReserve(long bytes) {
-        return tryReserve(bytes, largeLimit());
+        return tryReserve(bytes, maxFor(bytes, largeLimit()));
     }
 
-    private Optional<Reservation> tryReserve(long bytes, long limitIfLarge) {
-        long max = bytes <= SMALL_BYTES ? limit : limitIfLarge;
+    private long maxFor(long bytes, long limitIfLarge) {
+        return bytes <= SMALL_BYTES ? limit : limitIfLarge;
+    }
+
+    private Optional<Reservation> tryReserve(long bytes, long max) {
         long before = used.getAndUpdate(now -> now + bytes <= max ? now + bytes : now);
         return before + bytes <= max ? Optional.of(new Reservation(bytes)) : Optional.empty();
     }

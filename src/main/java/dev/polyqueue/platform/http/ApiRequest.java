@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.http;
 
+import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.Caller;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
 import jakarta.servlet.ServletRequest;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class ApiRequest implements Caller {
     private final int localPort;
     private final byte[] body;
 
+    private final AtomicLong reservedBytes = new AtomicLong();
     private volatile boolean hasSlot;
     private volatile boolean interrupted;
     private byte @Nullable [] decodedBody;
@@ -141,12 +144,19 @@ public final class ApiRequest implements Caller {
     /**
      * Reserves memory for another form of the body, such as the decompressed one, until the response has been sent.
      *
-     * @return false if there is not enough, so that the request must be throttled
+     * @throws OverloadedException if there is not enough, so that the request must be throttled
      */
-    public boolean tryReserve(long bytes) {
-        Optional<Reservation> reservation = exchange.budget().tryReserveForRequest(bytes);
-        reservation.ifPresent(exchange::hold);
-        return reservation.isPresent();
+    public void reserve(long bytes) {
+        if (bytes == 0) {
+            return;
+        }
+        Reservation reservation = exchange.budget()
+                .tryReserveForRequest(bytes, exchange.body().reservedBytes() + reservedBytes.get())
+                .orElseThrow(OverloadedException::new);
+        if (reservation.bytes() > 0) {
+            reservedBytes.addAndGet(reservation.bytes());
+            exchange.hold(reservation);
+        }
     }
 
     /** The body in another form, such as the decompressed one. Calls the decoder only until it has succeeded once. */

@@ -137,6 +137,12 @@ final class BodyBuffer {
         }
     }
 
+    /** The bytes of the budget that the body holds. */
+    long reservedBytes() {
+        Reservation held = reservation;
+        return held == null ? 0 : held.bytes();
+    }
+
     /** Returns the memory to the budget. */
     void release() {
         Reservation held = reservation;

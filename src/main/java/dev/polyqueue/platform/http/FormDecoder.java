@@ -4,30 +4,37 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Decodes a form or a query string: pairs, percent escapes, {@code +} as space, UTF-8. */
 public final class FormDecoder {
 
     private final byte[] form;
-    private final byte[] decoded;
     private final Supplier<? extends RuntimeException> malformed;
 
     /** @param malformed creates the exception to throw if the form is not properly encoded */
     public FormDecoder(byte[] form, Supplier<? extends RuntimeException> malformed) {
         this.malformed = malformed;
         this.form = form;
-        this.decoded = new byte[form.length];
     }
 
     /** Passes each name and value to the consumer, in the order sent. Refuses invalid escapes and invalid UTF-8. */
     public void decode(BiConsumer<String, String> pair) {
+        decode(name -> true, pair);
+    }
+
+    /** Like {@link #decode(BiConsumer)}, but skips the values of unwanted names. */
+    public void decode(Predicate<String> isWanted, BiConsumer<String, String> pair) {
         int start = 0;
         while (start < form.length) {
             int end = indexOf('&', start, form.length);
             if (end > start) {
                 int equals = indexOf('=', start, end);
-                pair.accept(text(start, equals), text(Math.min(equals + 1, end), end));
+                String name = text(start, equals);
+                if (isWanted.test(name)) {
+                    pair.accept(name, text(Math.min(equals + 1, end), end));
+                }
             }
             start = end + 1;
         }
@@ -44,6 +51,7 @@ public final class FormDecoder {
     }
 
     private String text(int from, int to) {
+        byte[] decoded = new byte[to - from];
         int length = 0;
         int allBits = 0;
         for (int i = from; i < to; i++) {
@@ -58,7 +66,7 @@ public final class FormDecoder {
             decoded[length++] = value;
         }
         // A byte outside ASCII is negative, and makes the combined bits negative.
-        return allBits >= 0 ? new String(decoded, 0, length, StandardCharsets.ISO_8859_1) : utf8(length);
+        return allBits >= 0 ? new String(decoded, 0, length, StandardCharsets.ISO_8859_1) : utf8(decoded, length);
     }
 
     private byte escaped(int percent, int to) {
@@ -71,7 +79,7 @@ public final class FormDecoder {
     }
 
     /** Refuses invalid UTF-8, which the constructor of {@code String} would silently replace. */
-    private String utf8(int length) {
+    private String utf8(byte[] decoded, int length) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()

@@ -5,6 +5,7 @@ import dev.polyqueue.platform.settings.PolyqueueSettings;
 import jakarta.servlet.Filter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.http.converter.autoconfigure.ServerHttpMessageConvertersCustomizer;
 import org.springframework.boot.web.server.Ssl;
@@ -13,7 +14,12 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.http.converter.ByteArrayHttpMessageConverter;
+import org.springframework.http.converter.ResourceHttpMessageConverter;
+import org.springframework.http.converter.ResourceRegionHttpMessageConverter;
+import org.springframework.http.converter.StringHttpMessageConverter;
+import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The connection limits and the first servlet filter. */
 @Configuration(proxyBeanMethods = false)
@@ -60,13 +66,25 @@ class HttpConfiguration {
         return new AllowedHosts(names);
     }
 
+    @Bean
+    JacksonJsonHttpMessageConverter jsonBodyConverter(JsonMapper mapper) {
+        return new JsonBodyConverter(mapper);
+    }
+
     /**
-     * No controller takes a form. Spring would read JSON as one if it comes from curl, which sends that content type by
+     * Spring adds a converter for each format that it finds on the class path, such as YAML, and those would parse
+     * bodies without limits. It would also read JSON as a form if it comes from curl, which sends that content type by
      * default.
      */
     @Bean
-    ServerHttpMessageConvertersCustomizer withoutForms() {
+    ServerHttpMessageConvertersCustomizer onlyJsonIsParsed() {
+        Set<Class<?>> kept = Set.of(
+                JsonBodyConverter.class,
+                ByteArrayHttpMessageConverter.class,
+                StringHttpMessageConverter.class,
+                ResourceHttpMessageConverter.class,
+                ResourceRegionHttpMessageConverter.class);
         return builder -> builder.configureMessageConvertersList(
-                converters -> converters.removeIf(FormHttpMessageConverter.class::isInstance));
+                converters -> converters.removeIf(converter -> !kept.contains(converter.getClass())));
     }
 }

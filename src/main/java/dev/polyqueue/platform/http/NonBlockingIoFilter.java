@@ -64,9 +64,12 @@ final class NonBlockingIoFilter extends HttpFilter {
                 new BufferedRequest(exchange.request(), exchange.body().bytes());
         try {
             BufferedResponse response = exchange.begin();
-            new ApiRequest(exchange, guard, trustsProxy).attachTo(request);
+            ApiRequest wire = new ApiRequest(exchange, guard, trustsProxy);
+            wire.attachTo(request);
+            TreeBudget.begin(wire);
             chain.doFilter(request, response);
         } finally {
+            TreeBudget.end();
             request.endFirstDispatch();
         }
     }

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.yaml;
 
+import dev.polyqueue.platform.http.TreeBudget;
 import dev.polyqueue.platform.yaml.Value.Entry;
 import dev.polyqueue.platform.yaml.Value.Type;
 import java.util.ArrayList;
@@ -8,11 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -45,6 +47,14 @@ public final class YamlFile {
 
     /** Enough parser events for thousands of queues. A key or scalar is one event, and a list or mapping two. */
     private static final int MAX_REQUEST_EVENTS = 50_000;
+
+    private static final int MAX_REQUEST_DEPTH = 500;
+
+    /** The parser's buffers take up to twelve bytes for a character. */
+    private static final int CHARS_PER_NODE = TreeBudget.NODE_BYTES / 12;
+
+    /** The parser's node, its positions in the text, our value, and what is declared or reported for it. */
+    private static final int NODES_PER_EVENT = 4;
 
     /** The size charged for each value on top of its text, because even an empty list takes memory. */
     private static final int VALUE_SIZE = 100;
@@ -85,30 +95,40 @@ public final class YamlFile {
     }
 
     /**
-     * Like {@link #read}, but first checks the size of the text, because each value takes hundreds of bytes of memory.
+     * Like {@link #read}, but first checks the size of the text and reserves memory, because each value takes hundreds
+     * of bytes.
+     *
+     * @throws RuntimeException as {@link TreeBudget#reserve}
      */
     public @Nullable Value readFromRequest(String text) {
         if (text.length() > MAX_REQUEST_CHARS) {
             problems.add(Location.of(name), "the file must not be longer than " + MAX_REQUEST_CHARS + " characters");
             return null;
         }
-        if (hasTooManyValues(text)) {
-            problems.add(Location.of(name), "the file has too many values");
-            return null;
-        }
-        return read(text);
-    }
-
-    private static boolean hasTooManyValues(String text) {
-        Iterable<Event> events = new Parse(LoadSettings.builder().build()).parseString(text);
+        TreeBudget.reserve(text.length() / CHARS_PER_NODE);
+        int events = 0;
+        int depth = 0;
         try {
-            return StreamSupport.stream(events.spliterator(), false)
-                    .skip(MAX_REQUEST_EVENTS)
-                    .findAny()
-                    .isPresent();
+            for (Event event : new Parse(LoadSettings.builder().build()).parseString(text)) {
+                depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+                if (++events > MAX_REQUEST_EVENTS || depth > MAX_REQUEST_DEPTH) {
+                    problems.add(
+                            Location.of(name),
+                            depth > MAX_REQUEST_DEPTH
+                                    ? "the file is nested too deeply to be read"
+                                    : "the file has too many values");
+                    return null;
+                }
+            }
         } catch (YamlEngineException broken) {
-            return false; // read() fails at the same place and reports it
+            // read() fails at the same place and reports it
         }
+        TreeBudget.reserve((long) events * NODES_PER_EVENT);
+        Value document = read(text);
+        if (document != null) {
+            TreeBudget.reserve(repeated / VALUE_SIZE * NODES_PER_EVENT); // for the code that follows the aliases
+        }
+        return document;
     }
 
     /**

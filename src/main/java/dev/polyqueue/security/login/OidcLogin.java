@@ -22,21 +22,30 @@ import org.springframework.security.oauth2.client.endpoint.OAuth2AccessTokenResp
 import org.springframework.security.oauth2.client.endpoint.OAuth2AuthorizationCodeGrantRequest;
 import org.springframework.security.oauth2.client.endpoint.RestClientAuthorizationCodeTokenResponseClient;
 import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserRequest;
 import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserService;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
 import org.springframework.security.oauth2.client.userinfo.DefaultOAuth2UserService;
+import org.springframework.security.oauth2.client.userinfo.OAuth2UserRequest;
+import org.springframework.security.oauth2.client.userinfo.OAuth2UserService;
 import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.client.web.HttpSessionOAuth2AuthorizedClientRepository;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestRedirectFilter;
 import org.springframework.security.oauth2.client.web.OAuth2AuthorizationRequestResolver;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
 import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.security.oauth2.core.oidc.IdTokenClaimNames;
 import org.springframework.security.oauth2.core.oidc.OidcScopes;
+import org.springframework.security.oauth2.core.oidc.user.DefaultOidcUser;
+import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.security.oauth2.core.user.OAuth2User;
 import org.springframework.security.web.DefaultRedirectStrategy;
 import org.springframework.security.web.RedirectStrategy;
 import org.springframework.util.CollectionUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.web.client.RestClient;
 
 /** Configures the login through the OpenID providers in {@code spring.security.oauth2.client}. */
@@ -46,6 +55,8 @@ final class OidcLogin {
 
     /** For the token and the user info. Spring Security gives the discovery and the JWK set 30 seconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final String NO_NAME = "no_user_name";
 
     private final ClientRegistrationRepository registrations;
     private final OidcSettings settings;
@@ -108,7 +119,11 @@ final class OidcLogin {
                 log.warn("{}", failure.getMessage());
             }
         }
-        String error = code.equals(ClaimAuthoritiesMapper.NO_ROLE) ? "role" : "provider";
+        String error = switch (code) {
+            case ClaimAuthoritiesMapper.NO_ROLE -> "role";
+            case NO_NAME -> "name";
+            default -> "provider";
+        };
         redirects.sendRedirect(request, response, LoginPaths.PAGE + "?error=" + error);
     }
 
@@ -174,19 +189,38 @@ final class OidcLogin {
         return request -> calls.run(() -> client.getTokenResponse(request));
     }
 
-    private static OidcUserService oidcUserService() {
+    /** Names the user by the configured claim or, if the provider has not sent that, by {@code sub}, which it must. */
+    private static OAuth2UserService<OidcUserRequest, OidcUser> oidcUserService() {
         OidcUserService service = new OidcUserService();
         service.setOauth2UserService(userService());
-        return service;
+        return request -> {
+            ClientRegistration registration = request.getClientRegistration();
+            ClientRegistration bySubject = ClientRegistration.withClientRegistration(registration)
+                    .userNameAttributeName(IdTokenClaimNames.SUB)
+                    .build();
+            OidcUser user = service.loadUser(new OidcUserRequest(
+                    bySubject, request.getAccessToken(), request.getIdToken(), request.getAdditionalParameters()));
+            String claim =
+                    registration.getProviderDetails().getUserInfoEndpoint().getUserNameAttributeName();
+            return claim != null && StringUtils.hasText(user.getClaimAsString(claim))
+                    ? new DefaultOidcUser(user.getAuthorities(), user.getIdToken(), user.getUserInfo(), claim)
+                    : user;
+        };
     }
 
     @SuppressWarnings("removal") // the service takes no RestClient yet, and has no timeout by default
-    private static DefaultOAuth2UserService userService() {
+    private static OAuth2UserService<OAuth2UserRequest, OAuth2User> userService() {
         var client = new org.springframework.web.client.RestTemplate(connections());
         client.setErrorHandler(new OAuth2ErrorResponseErrorHandler());
         DefaultOAuth2UserService service = new DefaultOAuth2UserService();
         service.setRestOperations(client);
-        return service;
+        return request -> {
+            try {
+                return service.loadUser(request);
+            } catch (IllegalArgumentException nameless) { // how Spring Security reports a missing name attribute
+                throw new OAuth2AuthenticationException(new OAuth2Error(NO_NAME), nameless);
+            }
+        };
     }
 
     private static SimpleClientHttpRequestFactory connections() {

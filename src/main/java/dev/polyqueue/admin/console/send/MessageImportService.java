@@ -7,6 +7,7 @@ import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Sends the messages of an export file to a queue. Invalid lines are reported and skipped. */
@@ -59,8 +61,8 @@ class MessageImportService {
     }
 
     private OutgoingMessage parse(String line) {
-        try {
-            OutgoingMessage message = json.readValue(line, OutgoingMessage.class);
+        try (JsonParser parser = JsonBody.open(line)) {
+            OutgoingMessage message = json.readValue(parser, OutgoingMessage.class);
             if (message == null) {
                 throw new InvalidRequestException("The line must be a JSON object");
             }

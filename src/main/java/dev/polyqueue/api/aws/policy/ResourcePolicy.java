@@ -4,6 +4,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.platform.http.IpNetwork;
+import dev.polyqueue.platform.http.JsonBody;
+import dev.polyqueue.platform.http.TreeBudget;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -23,11 +25,12 @@ import org.springframework.util.StringUtils;
 /** A queue or topic policy, which allows or denies requests as in IAM. A malformed statement allows nothing. */
 public final class ResourcePolicy {
 
-    private static final int MAX_CACHED_CHARS = 4_000_000;
+    private static final long MAX_CACHED_BYTES = Runtime.getRuntime().maxMemory() / 16;
     private static final LoadingCache<String, ResourcePolicy> CACHE = Caffeine.newBuilder()
             .executor(Runnable::run)
-            .maximumWeight(MAX_CACHED_CHARS)
-            .<String, ResourcePolicy>weigher((json, policy) -> json.length())
+            .maximumWeight(MAX_CACHED_BYTES)
+            .<String, ResourcePolicy>weigher(
+                    (json, policy) -> 2 * json.length() + JsonBody.countTokens(json) * TreeBudget.NODE_BYTES)
             .build(json -> new ResourcePolicy(Json.read(json)));
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)}");
 

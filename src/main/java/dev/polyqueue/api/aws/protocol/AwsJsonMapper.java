@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.platform.http.JsonBody;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import tools.jackson.databind.module.SimpleModule;
 /** The Jackson mapper for the JSON protocol (SQS contract sections 1.1, 1.2). */
 final class AwsJsonMapper {
 
-    static final JsonMapper INSTANCE = JsonMapper.builder(JsonBody.factory())
+    static final JsonMapper INSTANCE = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .disable(DeserializationFeature.WRAP_EXCEPTIONS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

@@ -10,11 +10,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,14 +30,8 @@ public final class Json {
      */
     private static final int MAX_LENGTH = 256 * 1024;
 
-    private static final JsonFactory FACTORY = JsonBody.factory();
-
-    private static final JsonMapper TREES = JsonMapper.builder(JsonBody.factory())
+    private static final JsonMapper TREES = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .build();
-
-    private static final JsonFactory STRICT_FACTORY = FACTORY.rebuild()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
     private Json() {}
@@ -50,7 +42,7 @@ public final class Json {
      */
     public static @Nullable Object read(byte[] utf8) {
         checkLength(utf8.length);
-        return document(FACTORY.createParser(ObjectReadContext.empty(), utf8, 0, utf8.length));
+        return document(JsonBody.open(utf8));
     }
 
     /**
@@ -59,7 +51,7 @@ public final class Json {
      */
     public static @Nullable Object read(String text) {
         checkLength(text.length());
-        return document(FACTORY.createParser(ObjectReadContext.empty(), text));
+        return document(JsonBody.open(text));
     }
 
     /**
@@ -69,7 +61,7 @@ public final class Json {
      */
     public static @Nullable Object readStrictly(String text) {
         checkLength(text.length());
-        return document(STRICT_FACTORY.createParser(ObjectReadContext.empty(), text));
+        return document(JsonBody.open(text, StreamReadFeature.STRICT_DUPLICATE_DETECTION));
     }
 
     /**
@@ -79,8 +71,8 @@ public final class Json {
      */
     public static JsonNode readTree(String text) {
         checkLength(text.length());
-        try {
-            return TREES.readValue(text, JsonNode.class);
+        try (JsonParser parser = JsonBody.open(text)) {
+            return TREES.readValue(parser, JsonNode.class);
         } catch (NumberFormatException hugeExponent) {
             throw new StreamReadException(null, "Number out of range", hugeExponent);
         }
@@ -94,7 +86,7 @@ public final class Json {
      */
     public static Map<String, String> readStrings(String text, Predicate<String> isWanted) {
         Map<String, String> strings = new LinkedHashMap<>();
-        try (JsonParser parser = JsonMapper.shared().createParser(text)) {
+        try (JsonParser parser = JsonBody.scan(text)) {
             if (first(parser) == JsonToken.START_OBJECT) {
                 for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                     if (parser.nextToken() == JsonToken.VALUE_STRING && isWanted.test(name)) {

@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.protocol;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
+import dev.polyqueue.platform.http.JsonBody;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -28,7 +29,7 @@ public final class JsonProtocol implements Protocol {
      * @throws AwsException if the body is neither empty nor a JSON object, or a value has the wrong type
      */
     public static <T> T bind(byte[] body, Class<T> type) {
-        try (JsonParser parser = AwsJsonMapper.INSTANCE.createParser(body.length == 0 ? NO_PARAMETERS : body)) {
+        try (JsonParser parser = JsonBody.open(body.length == 0 ? NO_PARAMETERS : body)) {
             T parameters = read(parser, type);
             if (parser.nextToken() != null) {
                 throw AwsError.NOT_JSON.exception();

@@ -3,235 +3,89 @@ package dev.polyqueue.api.aws.protocol;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.platform.http.FormDecoder;
-import jakarta.validation.constraints.NotNull;
+import dev.polyqueue.platform.http.TreeBudget;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
- * Parameters in a form or a query string (SQS contract section 1.5). Names are words and numbers separated by dots, so
- * a request is a tree, and each node holds the parameters of a structure.
+ * Parameters in a form or a query string (SQS contract section 1.5). They stay encoded until they are bound, because
+ * routing looks at them before the caller is known.
  */
 public final class QueryParameters {
 
     /** The maximum number of parameters: several times what the largest batch needs. */
     private static final int MAX_PAIRS = 10_000;
 
-    /** The maximum number of parts in a name, reached by the type of a message attribute in an SNS batch entry. */
-    private static final int MAX_NAME_PARTS = 8;
+    /** The maximum number of names with only one part: several times what any presigned request has. */
+    private static final int MAX_SCALARS = 100;
 
-    /** The maximum number of tree nodes. One parameter can create several. */
-    private static final int MAX_NODES = 12_000;
-
-    private static final int NODE_BYTES = 200;
-    private static final int MAX_DIGITS = 9;
-
-    private static final QueryParameters ABSENT = new QueryParameters();
-
-    private @Nullable String value;
-    private Map<String, QueryParameters> children = Map.of();
-
-    /** The number of parameters in the request. Set only on the root. */
+    private final List<FormDecoder> sources;
+    private final Map<String, String> scalars = new LinkedHashMap<>();
     private int pairs;
+    private int nameParts;
 
-    /** The number of nodes below the root. */
-    private int nodes;
+    private QueryParameters(List<FormDecoder> sources) {
+        this.sources = sources;
+    }
 
-    private QueryParameters() {}
-
-    /** Reads the query string and the form. If both contain a parameter, the value in the form is used. */
+    /**
+     * Reads the query string and the form. If both contain a parameter, the value in the form is used.
+     *
+     * @throws AwsException if they are not properly encoded, or there are too many
+     */
     public static QueryParameters of(@Nullable String query, byte[] form) {
-        QueryParameters root = new QueryParameters();
-        if (query != null) {
-            new FormDecoder(query.getBytes(StandardCharsets.ISO_8859_1), AwsError.NOT_A_FORM::exception)
-                    .decode(root::add);
-        }
-        new FormDecoder(form, AwsError.NOT_A_FORM::exception).decode(root::add);
-        return root;
+        QueryParameters parameters =
+                new QueryParameters(Stream.of(Objects.toString(query, "").getBytes(StandardCharsets.ISO_8859_1), form)
+                        .map(source -> new FormDecoder(source, AwsError.NOT_A_FORM::exception))
+                        .toList());
+        parameters.decode(any -> true, parameters::count);
+        return parameters;
     }
 
-    private void add(String name, String text) {
-        if (++pairs > MAX_PAIRS) {
+    private void decode(Predicate<String> isWanted, BiConsumer<String, String> pair) {
+        sources.forEach(source -> source.decode(isWanted, pair));
+    }
+
+    private void count(String name, String value) {
+        int dots = StringUtils.countOccurrencesOf(name, ".");
+        nameParts += Math.min(dots + 1, ParameterTree.MAX_NAME_PARTS);
+        if (dots == 0) {
+            scalars.put(name, value);
+        }
+        if (++pairs > MAX_PAIRS || scalars.size() > MAX_SCALARS) {
             throw AwsError.NOT_A_FORM.exception();
         }
-        QueryParameters node = this;
-        int start = 0;
-        for (int step = 0; start >= 0 && step < MAX_NAME_PARTS; step++) {
-            int dot = name.indexOf('.', start);
-            String part = dot < 0 ? name.substring(start) : name.substring(start, dot);
-            if (node.children.isEmpty()) {
-                node.children = new LinkedHashMap<>(4);
-            }
-            node = node.children.computeIfAbsent(part, absent -> newNode());
-            start = dot < 0 ? -1 : dot + 1;
-        }
-        if (start < 0) {
-            node.value = text;
-        }
     }
 
-    private QueryParameters newNode() {
-        if (++nodes > MAX_NODES) {
-            throw AwsError.NOT_A_FORM.exception();
-        }
-        return new QueryParameters();
-    }
-
-    /** The approximate memory use of the tree without its values, which can be many times the size of the request. */
-    public long treeBytes() {
-        return (long) nodes * NODE_BYTES;
-    }
-
-    /** The value of a parameter by its name; null if absent. */
+    /** The value of a parameter whose name has only one part; null if absent. */
     public @Nullable String value(String name) {
-        QueryParameters child = children.get(name);
-        return child == null ? null : child.value;
+        return scalars.get(name);
     }
 
     /** The parameters whose names have only one part. */
     public Map<String, String> scalars() {
-        Map<String, String> scalars = new LinkedHashMap<>();
-        children.forEach((name, child) -> {
-            if (child.value != null) {
-                scalars.put(name, child.value);
-            }
-        });
-        return scalars;
+        return new LinkedHashMap<>(scalars);
     }
 
     /**
      * Binds the parameters to a record, ignoring unknown ones.
      *
      * @throws AwsException if a value has the wrong type, or a map has two different values for one key
+     * @throws RuntimeException as {@link TreeBudget#reserve}
      */
     public <T> T bind(Class<T> type, QueryStyle style) {
-        Structure structure = Structure.of(type);
-        List<@Nullable Object> values = new ArrayList<>(structure.members().size());
-        for (Member member : structure.members()) {
-            values.add(
-                    switch (member.kind()) {
-                        case SINGLE -> single(member, style);
-                        case LIST -> list(member, style);
-                        case MAP -> map(member, style);
-                    });
-        }
-        return type.cast(structure.create(values));
-    }
-
-    private @Nullable Object single(Member member, QueryStyle style) {
-        QueryParameters child = children.get(member.queryName());
-        return child == null ? null : child.as(member, style);
-    }
-
-    /**
-     * Binds a list. An absent list is empty, except that a required wrapped list is null, so that validation can tell
-     * it from one that was sent empty.
-     */
-    private @Nullable List<Object> list(Member member, QueryStyle style) {
-        if (style == QueryStyle.WRAPPED
-                && !children.containsKey(member.queryName())
-                && member.accessor().isAnnotationPresent(NotNull.class)) {
-            return null;
-        }
-        List<Object> items = new ArrayList<>();
-        for (QueryParameters element : elements(member, style)) {
-            Object item = element.as(member, style);
-            if (item != null) {
-                items.add(item);
-            }
-        }
-        return items;
-    }
-
-    private Map<String, Object> map(Member member, QueryStyle style) {
-        Map<String, Object> entries = new LinkedHashMap<>();
-        Set<String> repeated = new HashSet<>();
-        for (QueryParameters entry : elements(member, style)) {
-            String key = entry.textOrEmpty(style.keyName(member));
-            Object content =
-                    entry.children.getOrDefault(style.valueName(member), ABSENT).as(member, style);
-            Object earlier = entries.put(key, content == null ? "" : content);
-            if (earlier == null || key.isEmpty()) { // services have an error of their own for a missing key
-                continue;
-            }
-            if (member.valueType().isRecord()) {
-                repeated.add(key);
-            } else if (!earlier.equals(entries.get(key))) {
-                throw AwsError.CONFLICTING_ENTRIES.exception(member.queryName(), key);
-            }
-        }
-        return repeated.isEmpty() ? entries : new QueryMap(entries, repeated);
-    }
-
-    /** Converts this node to the member's value type; null if it is a scalar without a value. */
-    private @Nullable Object as(Member member, QueryStyle style) {
-        Class<?> type = member.valueType();
-        if (type.isRecord()) {
-            return bind(type, style);
-        }
-        if (value == null || type == String.class) {
-            return value;
-        }
-        if (type == Boolean.class) {
-            return bool(value);
-        }
-        return type == byte[].class ? Blobs.decode(value, member.name()) : integer(value);
-    }
-
-    private static Boolean bool(String text) {
-        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
-            throw AwsError.NOT_CONVERTIBLE.exception("STRING_VALUE", "a Boolean");
-        }
-        return Boolean.valueOf(text);
-    }
-
-    private static Integer integer(String text) {
-        try {
-            return Integer.valueOf(text);
-        } catch (NumberFormatException notANumber) {
-            throw AwsError.NOT_CONVERTIBLE.exception("STRING_VALUE", "an Integer");
-        }
-    }
-
-    private String textOrEmpty(String name) {
-        String text = value(name);
-        return text == null ? "" : text;
-    }
-
-    /**
-     * The elements of a list, in the order of their numbers, which may have gaps; an element without a number comes
-     * first. Also accepts the list's JSON name, which version 1 of the Java SDK sends for the tags of TagQueue.
-     */
-    private List<QueryParameters> elements(Member member, QueryStyle style) {
-        QueryParameters node = children.getOrDefault(member.queryName(), children.get(member.name()));
-        if (node != null && style == QueryStyle.WRAPPED) {
-            node = node.children.get(QueryStyle.itemName(member));
-        }
-        if (node == null) {
-            return List.of();
-        }
-        Map<Integer, QueryParameters> numbered = new TreeMap<>();
-        node.children.forEach((name, child) -> {
-            if (isNumber(name)) {
-                numbered.put(Integer.valueOf(name), child);
-            }
-        });
-        List<QueryParameters> elements = new ArrayList<>(numbered.values());
-        if (node.value != null || node.children.containsKey(member.keyName())) {
-            elements.add(0, node);
-        }
-        return elements;
-    }
-
-    private static boolean isNumber(String name) {
-        return !name.isEmpty()
-                && name.length() <= MAX_DIGITS
-                && name.chars().allMatch(digit -> digit >= '0' && digit <= '9');
+        TreeBudget.reserve(Math.min(nameParts, ParameterTree.MAX_NODES));
+        ParameterTree tree = new ParameterTree();
+        scalars.forEach(tree::add);
+        decode(name -> name.contains("."), tree::add);
+        return tree.bind(type, style);
     }
 }

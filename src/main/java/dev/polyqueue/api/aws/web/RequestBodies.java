@@ -57,9 +57,7 @@ public final class RequestBodies {
             if (length > ApiRequest.MAX_BODY_BYTES) {
                 throw new BodyTooLongException();
             }
-            if (!request.tryReserve(length)) {
-                throw new OverloadedException();
-            }
+            request.reserve(length);
             byte[] body = new byte[length];
             kept.readNBytes(body, 0, length);
             return body;

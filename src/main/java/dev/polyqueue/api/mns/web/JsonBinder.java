@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -31,7 +32,7 @@ final class JsonBinder {
 
     static final String CONTENT_TYPE = "application/json;charset=utf-8";
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(JsonBody.factory())
+    private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
             .changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
@@ -48,9 +49,9 @@ final class JsonBinder {
     private JsonBinder() {}
 
     /** @throws MnsException if the body is not a JSON object */
-    static ObjectNode parse(byte[] body) {
-        try {
-            if (MAPPER.readTree(body) instanceof ObjectNode object) {
+    private static ObjectNode parse(byte[] body) {
+        try (JsonParser parser = JsonBody.open(body)) {
+            if (MAPPER.readTree(parser) instanceof ObjectNode object) {
                 return object;
             }
         } catch (JacksonException notJson) {
@@ -62,9 +63,11 @@ final class JsonBinder {
     /**
      * Creates a record, without checking its constraints.
      *
-     * @throws MnsException if a value has the wrong type, or characters that XML clients could not receive
+     * @throws MnsException if the body is not a JSON object, or a value has the wrong type or characters that XML
+     *     clients could not receive
      */
-    static <T> T bind(ObjectNode body, Class<T> record) {
+    static <T> T bind(byte[] json, Class<T> record) {
+        ObjectNode body = parse(json);
         checkCharacters("The body", body);
         try {
             return MAPPER.treeToValue(body, record);

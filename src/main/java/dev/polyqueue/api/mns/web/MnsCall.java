@@ -5,8 +5,6 @@ import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.XmlBinder;
-import dev.polyqueue.api.mns.xml.XmlElement;
-import dev.polyqueue.api.mns.xml.XmlReader;
 import dev.polyqueue.api.mns.xml.XmlWriter;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
@@ -20,7 +18,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A request to the XML API of 2015 or, by its version header, to the JSON API of 2026. It is checked in the order of
@@ -43,8 +40,6 @@ final class MnsCall extends AlibabaCall {
     private final boolean isJson;
     private MnsPath path = new MnsPath("", "/");
     private Query query = new Query(Map.of());
-    private @Nullable XmlElement document;
-    private @Nullable ObjectNode json;
 
     MnsCall(ApiRequest request, MnsSettings settings) {
         super(request, settings);
@@ -109,30 +104,6 @@ final class MnsCall extends AlibabaCall {
                 request.headerNames(),
                 request::header,
                 request.body());
-    }
-
-    /**
-     * The parsed body. It is parsed only once, so routing and binding see the same document.
-     *
-     * @throws MnsException if the body is not XML
-     */
-    XmlElement document() {
-        if (document == null) {
-            document = XmlReader.read(request().body());
-        }
-        return document;
-    }
-
-    /**
-     * Like {@link #document}, for the JSON API.
-     *
-     * @throws MnsException if the body is not a JSON object
-     */
-    ObjectNode json() {
-        if (json == null) {
-            json = JsonBinder.parse(request().body());
-        }
-        return json;
     }
 
     @Override

@@ -2,9 +2,10 @@ package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.dispatch.ApiCall;
 import dev.polyqueue.api.dispatch.ApiHandlerMapping;
-import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.RootElement;
+import dev.polyqueue.api.mns.xml.XmlReader;
 import dev.polyqueue.engine.queue.Api;
+import dev.polyqueue.platform.http.JsonBody;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import java.util.function.Predicate;
@@ -27,22 +28,21 @@ class MnsHandlerMapping extends ApiHandlerMapping {
     protected @Nullable RequestCondition<?> getCustomMethodCondition(Method method) {
         RootElement root = method.getAnnotation(RootElement.class);
         if (root != null) {
-            return new BodyCondition(call -> call.document().name().equals(root.value()));
+            return new BodyCondition(body -> XmlReader.hasRoot(body, root.value()));
         }
         BodyMember member = method.getAnnotation(BodyMember.class);
-        return member == null ? null : new BodyCondition(call -> call.json().hasNonNull(member.value()));
+        return member == null ? null : new BodyCondition(body -> JsonBody.hasMember(body, member.value()));
     }
 
-    /** Matches requests whose body can be parsed and passes a test. */
-    private record BodyCondition(Predicate<MnsCall> matches) implements RequestCondition<BodyCondition> {
+    /** Matches requests whose body passes a test. A malformed body is reported after the credentials are checked. */
+    private record BodyCondition(Predicate<byte[]> matches) implements RequestCondition<BodyCondition> {
 
         @Override
         public @Nullable BodyCondition getMatchingCondition(HttpServletRequest request) {
-            try {
-                return ApiCall.find(request) instanceof MnsCall call && matches.test(call) ? this : null;
-            } catch (MnsException malformed) {
-                return null; // reported later, after the credentials and the queue have been checked
-            }
+            return ApiCall.find(request) instanceof MnsCall call
+                            && matches.test(call.request().body())
+                    ? this
+                    : null;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.mns.web;
 
 import dev.polyqueue.api.mns.xml.RequestReader;
+import dev.polyqueue.api.mns.xml.XmlReader;
 import jakarta.validation.Valid;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 
 /**
  * Resolves a {@code @Valid @RequestBody} to a record. Unlike a message converter, it ignores the content type, as MNS
- * does, and uses the document that the handler mapping may already have parsed.
+ * does.
  */
 @Component
 class MnsRequestBodyResolver extends MnsArgumentResolver {
@@ -29,7 +30,8 @@ class MnsRequestBodyResolver extends MnsArgumentResolver {
     @Override
     @Nullable
     Object resolve(MethodParameter parameter, MnsCall call) {
-        boolean isAbsent = call.request().body().length == 0
+        byte[] body = call.request().body();
+        boolean isAbsent = body.length == 0
                 && !Objects.requireNonNull(parameter.getParameterAnnotation(RequestBody.class))
                         .required();
         if (isAbsent) {
@@ -37,7 +39,7 @@ class MnsRequestBodyResolver extends MnsArgumentResolver {
         }
         Class<?> type = parameter.getParameterType();
         return call.isJson()
-                ? requests.validate(JsonBinder.bind(call.json(), type))
-                : requests.read(call.document(), type);
+                ? requests.validate(JsonBinder.bind(body, type))
+                : requests.read(XmlReader.read(body), type);
     }
 }

@@ -1,6 +1,8 @@
 package dev.polyqueue.api.mns.xml;
 
 import dev.polyqueue.api.mns.error.MnsErrors;
+import dev.polyqueue.api.mns.error.MnsException;
+import dev.polyqueue.platform.http.TreeBudget;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -15,6 +17,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.springframework.util.StringUtils;
 
 /**
  * Parses the XML of requests (contract section 1.9). Refuses document types and custom entities, and limits the number
@@ -25,8 +28,16 @@ public final class XmlReader {
     /** Nesting limit: {@code Messages/Message/UserProperties/PropertyValue/Name}, and room for ignored elements. */
     private static final int MAX_DEPTH = 16;
 
-    /** Element limit, well above 16 messages with 50 properties of 4 elements each. */
-    private static final int MAX_ELEMENTS = 10_000;
+    /**
+     * The limit for elements, attributes and processing instructions, whose names the parser keeps. Well above 16
+     * messages with 50 properties of 4 elements each.
+     */
+    private static final int MAX_NODES = 10_000;
+
+    private static final int MAX_ATTRIBUTES = 100;
+
+    /** How many comments and processing instructions {@link #hasRoot} skips. */
+    private static final int MAX_PROLOG = 100;
 
     private static final Pattern DECLARED_ENCODING =
             Pattern.compile("<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([A-Za-z][A-Za-z0-9._-]*)[\"']");
@@ -36,16 +47,46 @@ public final class XmlReader {
     private static final XMLInputFactory FACTORY = factory();
 
     private final XMLStreamReader in;
-    private int elements;
+    private int nodes;
 
     private XmlReader(XMLStreamReader in) {
         this.in = in;
     }
 
-    /** @throws MnsException if the bytes are not an XML 1.0 document, exceed a limit or contain a document type */
-    public static XmlElement read(byte[] document) {
+    /** Whether a document's root element has a name. Builds no tree, and does not check the rest of the document. */
+    public static boolean hasRoot(byte[] document, String name) {
         try {
-            XMLStreamReader in = FACTORY.createXMLStreamReader(new StringReader(decode(document)));
+            String text = decode(document);
+            if (!text.contains(name)) {
+                return false;
+            }
+            XMLStreamReader in = FACTORY.createXMLStreamReader(new StringReader(text));
+            for (int i = 0; i <= MAX_PROLOG && in.hasNext(); i++) {
+                if (in.next() == XMLStreamConstants.START_ELEMENT) {
+                    return localName(in).equals(name);
+                }
+            }
+            return false;
+        } catch (XMLStreamException | MnsException notXml) {
+            return false;
+        }
+    }
+
+    private static String localName(XMLStreamReader in) {
+        String name = in.getLocalName();
+        return name.substring(name.indexOf(':') + 1);
+    }
+
+    /**
+     * @throws MnsException if the bytes are not an XML 1.0 document, exceed a limit or contain a document type
+     * @throws RuntimeException as {@link TreeBudget#reserve}
+     */
+    public static XmlElement read(byte[] document) {
+        String text = decode(document);
+        int markup = StringUtils.countOccurrencesOf(text, "<") + StringUtils.countOccurrencesOf(text, "=");
+        TreeBudget.reserve(Math.min(markup, 2 * MAX_NODES)); // an element usually has two tags
+        try {
+            XMLStreamReader in = FACTORY.createXMLStreamReader(new StringReader(text));
             // XML 1.1 allows characters that responses cannot carry
             if (in.getVersion() != null && !in.getVersion().equals("1.0")) {
                 throw MnsErrors.malformedXml("The body must be XML 1.0");
@@ -97,13 +138,10 @@ public final class XmlReader {
         while (in.hasNext()) {
             switch (in.next()) {
                 case XMLStreamConstants.START_ELEMENT -> {
-                    if (depth == MAX_DEPTH || ++elements > MAX_ELEMENTS) {
-                        throw MnsErrors.malformedXml(
-                                "The body has too many elements, or elements that are nested too deeply");
-                    }
-                    String child = in.getLocalName();
-                    children.add(content(child.substring(child.indexOf(':') + 1), depth + 1));
+                    count(1 + in.getAttributeCount(), depth + 1);
+                    children.add(content(localName(in), depth + 1));
                 }
+                case XMLStreamConstants.PROCESSING_INSTRUCTION -> count(1, depth);
                 case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE ->
                     text.append(in.getTextCharacters(), in.getTextStart(), in.getTextLength());
                 case XMLStreamConstants.DTD, XMLStreamConstants.ENTITY_REFERENCE ->
@@ -117,6 +155,13 @@ public final class XmlReader {
         return new XmlElement(name, "", children);
     }
 
+    private void count(int newNodes, int depth) {
+        nodes += newNodes;
+        if (depth > MAX_DEPTH || nodes > MAX_NODES) {
+            throw MnsErrors.malformedXml("The body has too many elements, or elements that are nested too deeply");
+        }
+    }
+
     /**
      * Always uses the JDK's parser, whatever is on the class path, and disables external entities, which it resolves by
      * default. Namespaces are ignored, so support for them is off too. Their declarations then count as attributes,
@@ -127,6 +172,7 @@ public final class XmlReader {
         factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        factory.setProperty("jdk.xml.elementAttributeLimit", MAX_ATTRIBUTES);
         factory.setXMLResolver((publicId, systemId, base, namespace) -> {
             throw new XMLStreamException("external entity");
         });

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -136,7 +137,7 @@ final class OciCall extends ApiCall implements OciCaller {
     @Override
     protected @Nullable String findQueueName() {
         if ("CreateQueue".equals(action())) {
-            return JsonBody.field(request().body(), "displayName");
+            return JsonBody.scalars(request().body(), Set.of("displayName")).get("displayName");
         }
         String queueId = pathVariables().get("queueId");
         Optional<OciQueue> queue;

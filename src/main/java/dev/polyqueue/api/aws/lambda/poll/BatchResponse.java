@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
+import dev.polyqueue.platform.http.JsonBody;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.commons.lang3.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The body of a successful invocation, read as a partial batch response (contract section 4). It is read as a stream,
@@ -23,7 +23,7 @@ record BatchResponse(Set<String> failed, String reason, boolean isValid) {
 
     /** @param batch the IDs of the messages in the event */
     static BatchResponse read(byte[] body, Set<String> batch) {
-        try (JsonParser json = JsonMapper.shared().createParser(body)) {
+        try (JsonParser json = JsonBody.scan(body)) {
             Set<String> failed = readResponse(json, batch);
             require(json.nextToken() == null, "it is not JSON");
             return new BatchResponse(failed, "the function listed it in " + FAILURES, true);

@@ -14,12 +14,14 @@ import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.ApiResponse;
 import dev.polyqueue.platform.http.FormDecoder;
+import dev.polyqueue.platform.http.JsonBody;
 import dev.polyqueue.platform.http.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -35,8 +37,7 @@ final class LambdaCall extends AwsCall {
     private static final Pattern PATHS =
             Pattern.compile("/(2015-03-31/(event-source-mappings|functions)|2017-03-31/tags)(/.*)?");
 
-    /** The member by which a request names a queue. */
-    private record NamedSource(@Nullable String eventSourceArn) {}
+    private static final String SOURCE = "EventSourceArn";
 
     private final String path;
 
@@ -124,8 +125,9 @@ final class LambdaCall extends AwsCall {
     @Override
     protected @Nullable String findQueueName() {
         String source = "CreateEventSourceMapping".equals(action())
-                ? bind(NamedSource.class).eventSourceArn()
-                : parsedParameter("EventSourceArn");
+                ? JsonBody.scalars(RequestBodies.decoded(request()), Set.of(SOURCE))
+                        .get(SOURCE)
+                : parsedParameter(SOURCE);
         return source == null
                 ? null
                 : QueueArn.parse(source).map(QueueArn::name).orElse(null);

@@ -79,7 +79,7 @@ class SqsAuthenticator implements ApiAuthenticator<SqsCall> {
     /** The ARN for an access error, whether or not the queue exists; {@code *} if the request names none. */
     private String resourceOf(SqsCall call, AwsCaller caller) {
         try {
-            NamedQueue named = call.bind(NamedQueue.class);
+            NamedQueue named = call.namedQueue();
             if (named.sourceArn() != null) {
                 return named.sourceArn();
             }

@@ -11,6 +11,9 @@ import dev.polyqueue.api.aws.sqs.queue.QueuePath;
 import dev.polyqueue.api.aws.web.RequestBodies;
 import dev.polyqueue.engine.queue.Api;
 import dev.polyqueue.platform.http.ApiRequest;
+import dev.polyqueue.platform.http.JsonBody;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A request to SQS. Each protocol or endpoint has a subclass. */
@@ -39,6 +42,14 @@ abstract sealed class SqsCall extends AwsCall
                 : query().bind(type, QueryStyle.FLATTENED);
     }
 
+    /** Builds no tree, because the journal also asks for the queues of refused calls. */
+    final NamedQueue namedQueue() {
+        Map<String, String> values = isJsonProtocol()
+                ? JsonBody.scalars(RequestBodies.decoded(request()), Set.of("QueueName", "QueueUrl", "SourceArn"))
+                : query().scalars();
+        return new NamedQueue(values.get("QueueName"), values.get("QueueUrl"), values.get("SourceArn"));
+    }
+
     @Override
     protected final @Nullable String unsignedRegion() {
         QueuePath queue = queuePath == null ? null : QueuePath.of(queuePath);
@@ -56,7 +67,7 @@ abstract sealed class SqsCall extends AwsCall
 
     @Override
     protected @Nullable String findQueueName() {
-        NamedQueue named = bind(NamedQueue.class);
+        NamedQueue named = namedQueue();
         String url = named.queueUrl() == null || named.queueUrl().isEmpty() ? queuePath : named.queueUrl();
         QueuePath path = url == null ? null : QueuePath.of(url);
         return named.queueName() != null || path == null ? named.queueName() : path.name();

@@ -7,6 +7,7 @@ import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.xml.XmlBinder;
 import dev.polyqueue.api.mns.xml.XmlElement;
 import dev.polyqueue.platform.http.FormDecoder;
+import dev.polyqueue.platform.http.JsonBody;
 import jakarta.validation.constraints.NotNull;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -40,12 +43,18 @@ record Parameters(SortedMap<String, String> query, SortedMap<String, String> all
      */
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]");
 
+    /**
+     * Several times what the largest valid request has. The older signature covers the sorted parameters, so they are
+     * all kept before the caller is known.
+     */
+    private static final int MAX_PARAMETERS = 250;
+
     /** The position in a list, and the member of the item if that is an object. */
     private static final Pattern ITEM = Pattern.compile("([0-9]{1,9})(?:\\.(\\w+))?");
 
     /**
      * @param form the body. Its content type does not matter, because a signature need not cover it
-     * @throws MnsException if they are not properly encoded, or one has two values
+     * @throws MnsException if they are not properly encoded, there are too many, or one has two values
      */
     static Parameters parse(@Nullable String queryString, byte[] form) {
         SortedMap<String, String> query = new TreeMap<>();
@@ -62,6 +71,9 @@ record Parameters(SortedMap<String, String> query, SortedMap<String, String> all
             String other = into.put(name, value);
             if (other != null && !other.equals(value)) {
                 throw MnsErrors.invalidArgument("The parameter " + name + " has two values");
+            }
+            if (into.size() > MAX_PARAMETERS) {
+                throw MnsErrors.invalidArgument("A request can have at most " + MAX_PARAMETERS + " parameters");
             }
         });
     }
@@ -117,8 +129,8 @@ record Parameters(SortedMap<String, String> query, SortedMap<String, String> all
     }
 
     private static XmlElement object(String name, String json) {
-        try {
-            if (JsonMapper.shared().readTree(json) instanceof ObjectNode object) {
+        try (JsonParser parser = JsonBody.open(json)) {
+            if (JsonMapper.shared().readValue(parser, JsonNode.class) instanceof ObjectNode object) {
                 List<XmlElement> members = new ArrayList<>();
                 object.forEachEntry((member, value) -> {
                     String text = value.isString() ? value.stringValue() : value.toString();
