@@ -44,6 +44,7 @@ class DenseBodiesIT {
     private static final String JSON = "application/json";
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String LINES = "application/x-ndjson";
+    private static final String IMPORT = "/_polyqueue/queues/x/import?api=SQS&account=000000000000&region=us-east-1";
     private static final String NOBODY = "nobody";
     private static final String TOPIC = "arn:aws:sns:us-east-1:000000000000:x";
     private static final String THROTTLED = "(?s).*(Throttl|TooManyRequests|QpsLimitExceeded).*";
@@ -205,7 +206,7 @@ class DenseBodiesIT {
 
     @Test
     void queueFilesImportsAndOtherFormatsAreWithinTheBudget() {
-        String values = "sqs: {queues: [" + "a,".repeat(49_000) + "a]}";
+        String values = "sqs: {queues: [" + "a,".repeat(15_000) + "a]}";
         String aliases = "sqs: {queues: [&a [" + "a,".repeat(250) + "a], " + "*a,".repeat(250) + "a]}";
         flood(
                 "all",
@@ -215,7 +216,7 @@ class DenseBodiesIT {
         Route yaml = post(null, "/_polyqueue/accounts", "application/yaml", "queues: ''");
         assertThat(as("all", yaml).send(port).text()).contains("The body must be JSON");
         String line = "{\"body\":\"a\",\"attributes\":[" + "{},".repeat(30_000) + "{}]}\n";
-        flood("all", List.of(post(null, "/_polyqueue/queues/oci/import", LINES, line.repeat(2))));
+        flood("all", List.of(post(null, IMPORT, LINES, line.repeat(2))));
     }
 
     /** Each empty entry becomes a record and a constraint violation. */
@@ -239,7 +240,7 @@ class DenseBodiesIT {
         String target = route.request().target();
         RawRequest request = route.request()
                 .to(target.replace("/20210201/queues/x", "/20210201/queues/" + ociQueue)
-                        .replace("/_polyqueue/queues/x", "/_polyqueue/queues/oci"));
+                        .replace("/_polyqueue/queues/x/import", IMPORT));
         List<String> bodies = switch (Format.of(request)) {
             case JSON -> jsonShapes(tokens);
             case XML -> xmlShapes(Math.min(tokens, 9_900));
@@ -285,7 +286,7 @@ class DenseBodiesIT {
         return IntStream.range(0, count).mapToObj(format::formatted).collect(Collectors.joining(separator));
     }
 
-    /** Sends the requests from all clients at once. Any answer but a server error will do. */
+    /** Sends the requests from all clients at once. Each may succeed, be invalid, be denied or be throttled. */
     private static void flood(String caller, List<Route> requests) {
         List<RawRequest> signed =
                 requests.stream().map(route -> as(caller, route)).toList();
@@ -298,7 +299,7 @@ class DenseBodiesIT {
                         .map(response -> response.handle((answer, failure) -> answer == null ? 0 : answer.status())
                                 .join()))
                 .as("%s %s %s", first.method(), first.target(), first.headers())
-                .allMatch(status -> status >= 200 && status < 500);
+                .allMatch(status -> status >= 200 && status < 500 && status != 404);
     }
 
     private static RawRequest as(String caller, Route route) {

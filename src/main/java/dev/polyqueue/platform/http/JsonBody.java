@@ -29,6 +29,9 @@ public final class JsonBody {
     /** Far more than any valid request has. */
     private static final int MAX_TOKENS = 100_000;
 
+    /** With more, an estimate could be too high, because a message may consist of punctuation. */
+    private static final int MAX_PUNCTUATION = 100;
+
     private static final StreamReadConstraints LIMITS =
             StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build();
 
@@ -46,7 +49,9 @@ public final class JsonBody {
      * @throws RuntimeException as {@link TreeBudget#reserve}
      */
     public static JsonParser open(byte[] json) {
-        TreeBudget.reserve(countTokens(SCANNERS.createParser(ObjectReadContext.empty(), json)));
+        int punctuation = countPunctuation(json);
+        // Each mark accounts for at most two tokens, which spares most requests a second parse
+        TreeBudget.reserve(punctuation < MAX_PUNCTUATION ? 2 * punctuation + 1 : countTokens(scan(json)));
         return factory().build().createParser(ObjectReadContext.empty(), json);
     }
 
@@ -68,6 +73,17 @@ public final class JsonBody {
         return JsonFactory.builder()
                 .streamReadConstraints(LIMITS)
                 .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool());
+    }
+
+    private static int countPunctuation(byte[] json) {
+        int count = 0;
+        for (int i = 0; i < json.length && count < MAX_PUNCTUATION; i++) {
+            switch (json[i]) {
+                case '{', '}', '[', ']', ':', ',' -> count++;
+                default -> {}
+            }
+        }
+        return count;
     }
 
     /** Counts up to the first syntax error, where the parser that reads the values stops too, and reports it. */
