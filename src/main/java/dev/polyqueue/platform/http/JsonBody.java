@@ -21,8 +21,8 @@ import tools.jackson.core.util.JsonRecyclerPools;
 /**
  * The one place that reads a request's JSON, whether it is the body or a document within a string.
  *
- * <p>To build a tree or a record, {@link #open(byte[]) open} the JSON. To look at a request whose caller may be unknown,
- * use {@link #scalars} or {@link #hasMember}, which keep nothing but their result.
+ * <p>To build a tree or a record, {@link #open(byte[]) open} the JSON. To look at a request whose caller may be
+ * unknown, use {@link #scalars} or {@link #hasMember}, which keep nothing but their result.
  */
 public final class JsonBody {
 
