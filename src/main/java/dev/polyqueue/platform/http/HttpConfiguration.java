@@ -18,7 +18,6 @@ import org.springframework.http.converter.ByteArrayHttpMessageConverter;
 import org.springframework.http.converter.ResourceHttpMessageConverter;
 import org.springframework.http.converter.ResourceRegionHttpMessageConverter;
 import org.springframework.http.converter.StringHttpMessageConverter;
-import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The connection limits and the first servlet filter. */
@@ -66,25 +65,21 @@ class HttpConfiguration {
         return new AllowedHosts(names);
     }
 
-    @Bean
-    JacksonJsonHttpMessageConverter jsonBodyConverter(JsonMapper mapper) {
-        return new JsonBodyConverter(mapper);
-    }
-
     /**
      * Spring adds a converter for each format that it finds on the class path, such as YAML, and those would parse
      * bodies without limits. It would also read JSON as a form if it comes from curl, which sends that content type by
      * default.
      */
     @Bean
-    ServerHttpMessageConvertersCustomizer onlyJsonIsParsed() {
+    ServerHttpMessageConvertersCustomizer onlyJsonIsParsed(JsonMapper mapper) {
         Set<Class<?>> kept = Set.of(
                 JsonBodyConverter.class,
                 ByteArrayHttpMessageConverter.class,
                 StringHttpMessageConverter.class,
                 ResourceHttpMessageConverter.class,
                 ResourceRegionHttpMessageConverter.class);
-        return builder -> builder.configureMessageConvertersList(
-                converters -> converters.removeIf(converter -> !kept.contains(converter.getClass())));
+        return builder -> builder.withJsonConverter(new JsonBodyConverter(mapper))
+                .configureMessageConvertersList(
+                        converters -> converters.removeIf(converter -> !kept.contains(converter.getClass())));
     }
 }
