@@ -116,6 +116,8 @@ class HostedDatabaseIT {
             // Servers terminate only the frozen transactions that have their own application name
             assertThat(Sql.backends(shared, "application_name = 'polyqueue'")).isEmpty();
         }
+        assertThatThrownBy(() -> TestServer.on(Sql.withParameter(team, "currentSchema=misspelled,team_a")))
+                .hasStackTraceContaining("The schema misspelled does not exist");
     }
 
     @Test

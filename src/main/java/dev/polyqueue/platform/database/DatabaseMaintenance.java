@@ -32,8 +32,14 @@ class DatabaseMaintenance {
                 THEN %s END
             """;
 
-    /** Only transactions that have written or locked rows have a transaction ID. */
-    private static final String HOLDS_LOCKS = "backend_xid IS NOT NULL";
+    /**
+     * Only transactions that have written or locked rows have a transaction ID. The schema is checked because another
+     * application may share the role and the application name.
+     */
+    private static final String HOLDS_LOCKS = """
+            backend_xid IS NOT NULL AND pid IN (
+              SELECT pid FROM pg_locks JOIN pg_class ON pg_class.oid = relation
+              WHERE relnamespace = (SELECT relnamespace FROM pg_class WHERE oid = 'cluster'::regclass))""";
 
     /**
      * Excludes sessions that are waiting for another Citus node, which PostgreSQL reports as waiting for the client.

@@ -128,6 +128,11 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
                     + database.display() + ", probably because a connection pooler drops it. Remove it, and run"
                     + " ALTER ROLE ... SET search_path = " + wanted + " instead.");
         }
+        if (wanted != null && path.skipped().isPresent()) {
+            throw new DatabaseSetupException("The schema " + path.skipped().get() + " does not exist in the database "
+                    + database.display() + ", or the user lacks USAGE on it. Create it, or remove it from currentSchema"
+                    + " to use " + path.schema() + ".");
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.polyqueue.platform.database;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,13 @@ record SearchPath(String setting, @Nullable String current) {
                         .filter(name -> !name.isEmpty() && !name.equals("$user"))
                         .findFirst()
                         .orElse(DEFAULT_SCHEMA);
+    }
+
+    /** The first schema in the path, if PostgreSQL skips it for a later one because it is missing or forbidden. */
+    Optional<String> skipped() {
+        return schemas(setting).stream()
+                .findFirst()
+                .filter(first -> current != null && !first.equals(current) && !first.equals("$user"));
     }
 
     /** Whether another value of {@code search_path} lists the same schemas. */

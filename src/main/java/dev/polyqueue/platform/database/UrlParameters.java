@@ -175,9 +175,10 @@ final class UrlParameters {
         }
         if (WITH_CHECKED_CHOICES.contains(property)) {
             List<String> choices = List.of(Objects.requireNonNull(property.getChoices()));
-            if (choices.stream().noneMatch(decoded::equalsIgnoreCase)) {
-                throw mustBe(name, "one of " + String.join(", ", choices));
-            }
+            return choices.stream()
+                    .filter(decoded::equalsIgnoreCase)
+                    .findFirst()
+                    .orElseThrow(() -> mustBe(name, "one of " + String.join(", ", choices)));
         }
         return value;
     }

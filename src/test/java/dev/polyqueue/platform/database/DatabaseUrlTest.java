@@ -48,6 +48,7 @@ class DatabaseUrlTest {
             a/q?gssencmode=disable&krbsrvname=k           | a/q?gssEncMode=disable&kerberosServerName=k
             a/q?sslnegotiation=direct&sslmode=require     | a/q?sslNegotiation=direct&sslmode=require
             a/q?sslmode=require&sslrootcert=ca.pem        | a/q?sslmode=verify-ca&sslrootcert=ca.pem
+            a/q?sslmode=REQUIRE&sslrootcert=ca.pem        | a/q?sslmode=verify-ca&sslrootcert=ca.pem
             a/q?sslrootcert=system | a/q?sslmode=verify-full&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory
             a/q?fallback_application_name=f               | a/q?ApplicationName=f
             a/q?fallback_application_name=f&application_name=n | a/q?ApplicationName=n
@@ -96,6 +97,9 @@ class DatabaseUrlTest {
             postgres://db/q?keepalives=0&tcpKeepAlive=true     | keepalives and tcpKeepAlive
             postgres://db/q?password=p&hidden                  | Write & as %26
             postgres://db:port/q?password=p@hidden             | A host or port is invalid
+            host=db user=u password=hidden                     | must be a URL
+            Server=db;Password=hidden                          | must be a URL
+            u:hidden@db/q                                      | must be a URL
             """)
     void theErrorSaysWhatIsWrongWithoutShowingThePassword(String url, String reason) {
         assertThatThrownBy(() -> DatabaseUrl.parse(url, null, null))

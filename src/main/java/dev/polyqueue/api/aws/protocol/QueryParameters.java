@@ -1,5 +1,7 @@
 package dev.polyqueue.api.aws.protocol;
 
+import static org.apache.commons.lang3.StringUtils.getCommonPrefix;
+
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.platform.http.FormDecoder;
@@ -31,6 +33,7 @@ public final class QueryParameters {
     private final Map<String, String> scalars = new LinkedHashMap<>();
     private int pairs;
     private int nameParts;
+    private String previousName = "";
 
     private QueryParameters(List<FormDecoder> sources) {
         this.sources = sources;
@@ -56,7 +59,10 @@ public final class QueryParameters {
 
     private void count(String name, String value) {
         int dots = StringUtils.countOccurrencesOf(name, ".");
-        nameParts += Math.min(dots + 1, ParameterTree.MAX_NAME_PARTS);
+        // The parts that a name shares with the previous one already have their nodes.
+        int shared = StringUtils.countOccurrencesOf(getCommonPrefix(previousName, name), ".");
+        nameParts += Math.min(dots + 1 - shared, ParameterTree.MAX_NAME_PARTS);
+        previousName = name;
         if (dots == 0) {
             scalars.put(name, value);
         }

@@ -39,6 +39,8 @@ public final class XmlReader {
     /** How many comments and processing instructions {@link #hasRoot} skips. */
     private static final int MAX_PROLOG = 100;
 
+    private static final Pattern ATTRIBUTE = Pattern.compile("=\\s*+[\"']");
+
     private static final Pattern DECLARED_ENCODING =
             Pattern.compile("<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([A-Za-z][A-Za-z0-9._-]*)[\"']");
     private static final int MAX_DECLARATION_LENGTH = 200;
@@ -83,7 +85,8 @@ public final class XmlReader {
      */
     public static XmlElement read(byte[] document) {
         String text = decode(document);
-        int markup = StringUtils.countOccurrencesOf(text, "<") + StringUtils.countOccurrencesOf(text, "=");
+        long markup = StringUtils.countOccurrencesOf(text, "<")
+                + ATTRIBUTE.matcher(text).results().count();
         TreeBudget.reserve(Math.min(markup, 2 * MAX_NODES)); // an element usually has two tags
         try {
             XMLStreamReader in = FACTORY.createXMLStreamReader(new StringReader(text));
