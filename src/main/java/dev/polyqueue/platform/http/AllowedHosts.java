@@ -29,6 +29,12 @@ final class AllowedHosts {
     private static final Pattern LOCAL =
             Pattern.compile("[^.]*|.*\\.(localhost|localdomain|local|internal|svc|test|home\\.arpa)");
 
+    /**
+     * The short forms {@code container.network} of Docker and {@code service.namespace} of Kubernetes, where they cannot
+     * be public names. No top-level domain has an underscore, but a namespace such as {@code dev} may well be one.
+     */
+    private static final Pattern CONTAINER = Pattern.compile(".*_[^.]*|.*\\.default|localstack\\.localstack");
+
     private static final String AWS_REGION = "[a-z]+(-[a-z]+)+-\\d+";
     private static final String REGION = "[a-z]{2}-[a-z0-9-]+";
 
@@ -92,6 +98,7 @@ final class AllowedHosts {
     private boolean isAllowed(String name) {
         return ADDRESS.matcher(name).matches()
                 || LOCAL.matcher(name).matches()
+                || CONTAINER.matcher(name).matches()
                 || SERVICES.matcher(name).matches()
                 || names.stream().anyMatch(allowed -> matches(allowed, name))
                 || ownNames.getNow(Set.of()).contains(name);

@@ -3,6 +3,8 @@ package dev.polyqueue.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The names by which the server may be reached. {@link WebPagesIT} tries them in a browser. */
@@ -33,6 +36,10 @@ class AllowedHostsIT {
                 "host.docker.internal:9324",
                 "polyqueue.default.svc.cluster.local",
                 "polyqueue.default.svc:9324",
+                "polyqueue.default:9324",
+                "localstack.localstack:4566",
+                "localstack_main:4566",
+                "polyqueue.shop_default:9324",
                 "sqs.eu-west-1.amazonaws.com",
                 "sns.us-gov-west-1.amazonaws.com",
                 "sqs.cn-north-1.amazonaws.com.cn",
@@ -54,6 +61,11 @@ class AllowedHostsIT {
     @ValueSource(
             strings = {
                 "elsewhere.example:9324",
+                "polyqueue.dev",
+                "polyqueue.localstack",
+                "localstack.localstack.example",
+                "polyqueue.default.example",
+                "my_page.elsewhere.example",
                 "ec2-203-0-113-7.compute-1.amazonaws.com",
                 "sqs.s3-website-us-east-1.amazonaws.com",
                 "sqs.us-east-1.elb.amazonaws.com",
@@ -99,6 +111,40 @@ class AllowedHostsIT {
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(refused.body()).contains("POLYQUEUE_ALLOWED_HOSTS");
         assertThat(get(path, "Host", "polyqueue.default.svc").statusCode()).isNotEqualTo(403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "localstack_main:4566",
+                "shop_queues_1",
+                "queues_:9324",
+                "polyqueue.shop_default:9324",
+                "polyqueue.default:9324",
+                "localstack.localstack:4566"
+            })
+    void containerNamesAreAnsweredAndKeptInUrls(String host) throws Exception {
+        String name = Mns.newName();
+        String compartment = "ocid1.compartment.oc1.." + name;
+        Oci.shared().queue(queue -> queue.compartmentId(compartment));
+        String mnsQueue = Mns.shared().queue().name();
+
+        assertThat(get("/?Action=CreateQueue&QueueName=" + name, "Host", host).body())
+                .contains("<QueueUrl>http://" + host + "/000000000000/" + name + "<");
+        assertThat(get("/20210201/queues?compartmentId=" + compartment, "Host", host).body())
+                .contains("\"messagesEndpoint\":\"http://" + host);
+        assertThat(get("/queues", "Host", host, "x-mns-version", "2015-06-06", "x-mns-prefix", mnsQueue).body())
+                .contains("<QueueURL>http://" + host + "/queues/" + mnsQueue + "<");
+        for (String page : List.of(
+                "/console/", "/_polyqueue/report", "/actuator/health", "/v3/api-docs/swagger-config")) {
+            assertThat(get(page, "Host", host).statusCode()).as(page).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"my_page.elsewhere.example, 403", "polyqueue.dev, 403", "queues_1:port, 400", "queues_1/path, 400"})
+    void underscoresMakeNoOtherNameValid(String host, int status) throws Exception {
+        assertThat(get("/?Action=ListQueues", "Host", host).statusCode()).isEqualTo(status);
     }
 
     /** Alibaba's Node SDK builds the host from whatever it is given as the account. */
