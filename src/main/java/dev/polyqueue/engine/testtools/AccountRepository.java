@@ -461,7 +461,8 @@ class AccountRepository {
         jdbc.sql(DELETE_BULK_TASKS).param("account", account).update();
         jdbc.sql(LOCK_QUEUES).param("account", account).query((row, n) -> true).list();
         jdbc.sql(PURGE).param("account", account).param("since", since).update();
-        Set<Long> queueIds = ids(jdbc.sql(RAISE_VERSIONS).param("account", account).param("since", since));
+        Set<Long> queueIds =
+                ids(jdbc.sql(RAISE_VERSIONS).param("account", account).param("since", since));
         discardPushes(account);
         deleteFunctions(account, true);
         remove(account, null, Long.MAX_VALUE, since);

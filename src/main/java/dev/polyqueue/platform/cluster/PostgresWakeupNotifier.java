@@ -70,11 +70,7 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
      * @param sender identifies this server, so that it can ignore its own notifications
      */
     PostgresWakeupNotifier(
-            Connector connector,
-            String channel,
-            JdbcClient jdbc,
-            TransactionOperations transactions,
-            int sender) {
+            Connector connector, String channel, JdbcClient jdbc, TransactionOperations transactions, int sender) {
         this.connector = connector;
         this.channel = channel;
         this.jdbc = jdbc;

@@ -25,7 +25,8 @@ final class DatabaseUrl {
     /** In libpq, a host that starts with a slash is a socket's directory, and one with an @ is an abstract socket. */
     private static final Pattern SOCKET = Pattern.compile("(?i)/|@|%2F|%40");
 
-    private static final Pattern SECRET_PARAMETER = Pattern.compile("(?i)((?:^|[?&;\\s])\\w*(?:pas|pwd|secret|_key)\\w*\\s*=)[^&]*");
+    private static final Pattern SECRET_PARAMETER =
+            Pattern.compile("(?i)((?:^|[?&;\\s])\\w*(?:pas|pwd|secret|_key)\\w*\\s*=)[^&]*");
 
     private static final String ESCAPE = "Special characters must be escaped, for example @ as %40.";
     private static final String NO_SOCKETS = "Unix sockets are not supported. Use a host name and a TCP port.";

@@ -38,7 +38,8 @@ public final class ServerProtocol extends Http11NioProtocol {
                 standard.setBytes(withLetters, 0, withLetters.length);
                 super.parseHost(standard);
                 if (!getErrorState().isError()) {
-                    request.serverName().setString(host.substring(0, request.serverName().getLength()));
+                    request.serverName()
+                            .setString(host.substring(0, request.serverName().getLength()));
                 }
             }
         };

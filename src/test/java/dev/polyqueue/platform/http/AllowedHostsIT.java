@@ -131,12 +131,14 @@ class AllowedHostsIT {
 
         assertThat(get("/?Action=CreateQueue&QueueName=" + name, "Host", host).body())
                 .contains("<QueueUrl>http://" + host + "/000000000000/" + name + "<");
-        assertThat(get("/20210201/queues?compartmentId=" + compartment, "Host", host).body())
+        assertThat(get("/20210201/queues?compartmentId=" + compartment, "Host", host)
+                        .body())
                 .contains("\"messagesEndpoint\":\"http://" + host);
-        assertThat(get("/queues", "Host", host, "x-mns-version", "2015-06-06", "x-mns-prefix", mnsQueue).body())
+        assertThat(get("/queues", "Host", host, "x-mns-version", "2015-06-06", "x-mns-prefix", mnsQueue)
+                        .body())
                 .contains("<QueueURL>http://" + host + "/queues/" + mnsQueue + "<");
-        for (String page : List.of(
-                "/console/", "/_polyqueue/report", "/actuator/health", "/v3/api-docs/swagger-config")) {
+        for (String page :
+                List.of("/console/", "/_polyqueue/report", "/actuator/health", "/v3/api-docs/swagger-config")) {
             assertThat(get(page, "Host", host).statusCode()).as(page).isEqualTo(200);
         }
     }
