@@ -41,6 +41,15 @@ test('every criterion selects events', async (t) => {
   }
 });
 
+test('a check for none warns of a near miss', async (t) => {
+  const { account, send } = setUp(t);
+  await send('{"order_id": 7}');
+
+  await account.expectNone('orders', { fields: { orderId: 7 }, allowPending: true });
+
+  assert.match((await account.warnings()).join(), /but it has body\.order_id/);
+});
+
 test('an exact check fails on unfinished work, unless that is allowed', async (t) => {
   const { account, sqs, QueueUrl, send } = setUp(t);
   await account.expectNone('orders', { allowPending: true }); // although no client has used the account

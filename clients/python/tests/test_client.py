@@ -48,6 +48,15 @@ def test_every_criterion_selects_events(account):
         account.expect_none("orders", body={"id": 42})
 
 
+def test_a_check_for_none_warns_of_a_near_miss(account, orders):
+    orders.send_message(MessageBody='{"order_id": 7}')
+
+    account.expect_none("orders", fields={"orderId": 7}, allow_pending=True)
+
+    (warning,) = account.warnings()
+    assert "but it has body.order_id" in warning
+
+
 CHECKS = ["expect", "expect_none", "events", "expect_request", "requests"]
 
 

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.sns.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sqs.model.Message;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,6 +52,42 @@ class ApplicationBugsIT {
         assertThat(failure(account.get(noInvoice + "&body.amount=10&allowPending=true"), 409, "NearMiss"))
                 .contains("(a string, not a number)");
         assertThat(found("body.amount=11&exactly=0&allowPending=true")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            body.orderId=7                | no body.orderId (but it has body.order_id)
+            body.orderId=8&body.total=1   | no body.orderId (but it has body.order_id)
+            body.billToAddress.zip=1      | no body.billToAddress.zip (but it has body.bill_to_address)
+            body.bill_to_address.Zip=1    | no body.bill_to_address.Zip (but it has body.bill_to_address.zip)
+            body.amount=11                | body.amount="10" (a string, not a number)
+            body.type=paid                | body.type="PAID"
+            attribute.Color=Red           | no attribute.Color (but it has attribute.color)
+            attribute.color=red           | attribute.color=Red
+            attribute.color=1             | attribute.color=Red (of type String, not Number)
+            body.order_id=8               |
+            body.type=open                |
+            body.time=1                   |
+            body.error=lost               |
+            attribute.color=Blue          |
+            """)
+    void aCheckForNoneWarnsOfANearMiss(String criteria, @Nullable String difference) {
+        var color = software.amazon.awssdk.services.sqs.model.MessageAttributeValue.builder()
+                .dataType("String")
+                .stringValue("Red");
+        String body = """
+                {"order_id": 7, "amount": "10", "type": "PAID", "error": null, "bill_to_address": {"zip": 1}}""";
+        for (int i = 0; i < 2; i++) {
+            account.sqs.sendMessage(send ->
+                    send.queueUrl(invoices).messageBody(body).messageAttributes(Map.of("color", color.build())));
+        }
+
+        assertThat(found("exactly=0&allowPending=true&" + criteria)).isEmpty();
+
+        assertThat(account.get("warnings").at("/warnings"))
+                .hasSize(difference == null ? 0 : 1)
+                .allSatisfy(warning ->
+                        assertThat(warning.stringValue()).contains("no event in invoices", "near miss", difference));
     }
 
     @Test

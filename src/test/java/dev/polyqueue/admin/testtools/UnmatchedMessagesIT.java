@@ -160,6 +160,54 @@ class UnmatchedMessagesIT {
     }
 
     @Test
+    void oneWarningCountsTheLostMessagesAlthoughTheTestWaitsForTheirQueue() {
+        for (int i = 0; i < 6; i++) {
+            putExpense("Exec-expenses");
+            publish("news", "Urgent");
+        }
+
+        for (String idle : List.of("expenses/idle", "expenses/idle?consumerGroup=executives", "mails/idle")) {
+            assertThat(tools.get("queues/" + idle).status()).isEqualTo(200);
+        }
+        assertThat(tools.get("events?queue=mails&exactly=0&allowPending=true").status())
+                .isEqualTo(200);
+
+        assertThat(warnings())
+                .satisfiesExactly(
+                        dropped -> assertThat(dropped)
+                                .startsWith("6 messages were dropped from expenses.")
+                                .contains(WRONG_CASE),
+                        skipped -> assertThat(skipped).startsWith("6 messages matched no subscription to topic news."));
+    }
+
+    @Test
+    void theIdleWarningNamesTheFilterThatKeptAGroupEmpty() {
+        putBill("Amount", "5000");
+
+        assertThat(tools.get("queues/bills/idle?consumerGroup=large").status()).isEqualTo(200);
+
+        assertThat(warnings())
+                .singleElement()
+                .asString()
+                .contains("no message reached bills (consumer group large)", MISSPELLED)
+                .doesNotContain("use that queue");
+    }
+
+    @Test
+    void aCheckForNoneWarnsIfAFilterOnlyJustMissedAMessage() {
+        String none = "events?queue=bills&consumerGroup=large&type=sent&exactly=0&allowPending=true";
+        putBill("amount", "1");
+        assertThat(tools.get(none).status()).isEqualTo(200);
+        assertThat(warnings()).isEmpty();
+
+        putBill("Amount", "5000");
+        assertThat(tools.get(none + "&body=other").status()).isEqualTo(200);
+        assertThat(warnings()).isEmpty();
+        assertThat(tools.get(none).status()).isEqualTo(200);
+        assertThat(warnings()).singleElement().asString().contains(MISSPELLED);
+    }
+
+    @Test
     void aLaterNearMissReplacesTheQueuesWarning() {
         putExpense("sales");
         assertThat(warnings()).singleElement().asString().contains("sales");

@@ -4,11 +4,12 @@ import dev.polyqueue.admin.MessageBodies;
 import dev.polyqueue.admin.MessageBodies.Content;
 import dev.polyqueue.admin.MessageBodies.Wrapper;
 import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.admin.testtools.check.Difference.Kind;
+import dev.polyqueue.api.NearMiss;
 import dev.polyqueue.api.aws.Limits;
 import dev.polyqueue.api.oci.filter.FilterLanguage;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Attributes.Attribute;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,7 +39,8 @@ record ContentMatcher(boolean isRaw) {
         JsonNode json = MessageBodies.literal(expected);
         return compare(MessageBodies.contents(body), expected::equals)
                 .map(difference -> !difference.isOnlyInForm() && json.isContainer() && hasJson(body, json)
-                        ? new Difference("the same JSON, but formatted differently (compare its fields instead)", true)
+                        ? new Difference(
+                                "the same JSON, but formatted differently (compare its fields instead)", Kind.FORM)
                         : difference);
     }
 
@@ -63,7 +65,7 @@ record ContentMatcher(boolean isRaw) {
         Content<String> outermost = matches.get(0);
         return accepts(outermost)
                 ? Optional.empty()
-                : Optional.of(new Difference("that text" + onlyInside(outermost), !isRaw));
+                : Optional.of(new Difference("that text" + onlyInside(outermost), isRaw ? Kind.OTHER : Kind.FORM));
     }
 
     /** Compares JSON values: types matter, but spaces, the order of keys and the notation of numbers do not. */
@@ -72,20 +74,29 @@ record ContentMatcher(boolean isRaw) {
         if (found.stream().anyMatch(each -> accepts(each) && isEqual(each.value(), expected))) {
             return Optional.empty();
         }
-        String name = FIELD + String.join(".", path);
         if (found.isEmpty()) {
-            return Optional.of(new Difference("no " + name + whyMissing(body, path)));
+            return Optional.of(missingField(body, path));
         }
         Optional<Content<JsonNode>> similar = found.stream()
                 .filter(each -> isEqualIgnoringQuotes(each.value(), expected))
                 .findFirst();
         Content<JsonNode> closest = similar.orElse(found.get(0));
-        String text = name + "=" + FailureTexts.excerpt(closest.value().toString())
+        String text = FIELD + String.join(".", path) + "="
+                + FailureTexts.excerpt(closest.value().toString())
                 + (closest.value().getNodeType() == expected.getNodeType()
                         ? ""
                         : " (" + type(closest.value()) + ", not " + type(expected) + ")")
                 + (accepts(closest) ? "" : onlyInside(closest));
-        return Optional.of(new Difference(text, similar.isPresent() && (!isRaw || accepts(closest))));
+        return Optional.of(Difference.of(
+                text, similar.isPresent() && (!isRaw || accepts(closest)), isNearMiss(closest.value(), expected)));
+    }
+
+    /** Null is not a wrong type, because any field may be optional. */
+    private static boolean isNearMiss(JsonNode actual, JsonNode expected) {
+        return actual.isString()
+                        && expected.isString()
+                        && NearMiss.isIn(NearMiss.ofValue(actual.stringValue(), expected.stringValue()))
+                || actual.getNodeType() != expected.getNodeType() && !actual.isNull() && !expected.isNull();
     }
 
     /** Compares an attribute as the filters of its API do: it matches the values that a filter would see in it. */
@@ -98,8 +109,11 @@ record ContentMatcher(boolean isRaw) {
         if (valuesOf(attribute).anyMatch(each -> isEqual(each, expected))) {
             return Optional.empty();
         }
-        String text = ATTRIBUTE + name + "=" + FailureTexts.excerpt(value) + whyOtherType(attribute, expected);
-        return Optional.of(new Difference(text, hasValue(value, expected)));
+        String otherType = whyOtherType(attribute, expected);
+        return Optional.of(Difference.of(
+                ATTRIBUTE + name + "=" + FailureTexts.excerpt(value) + otherType,
+                hasValue(value, expected),
+                !otherType.isEmpty() || expected.isString() && isNearMiss(StringNode.valueOf(value), expected)));
     }
 
     /** OCI's attributes have no type: each is a string, and also a number if it is written like one. */
@@ -163,30 +177,42 @@ record ContentMatcher(boolean isRaw) {
                 .map(value -> new Difference(
                         ATTRIBUTE + name
                                 + " only inside an SNS envelope (its subscription does not use raw message delivery)",
-                        hasValue(value.stringValue(), expected)))
-                .orElseGet(() -> new Difference("no " + ATTRIBUTE + name
-                        + similarName(
-                                ATTRIBUTE,
-                                name,
-                                attributes.user().stream().map(Attribute::name).toList())));
+                        hasValue(value.stringValue(), expected) ? Kind.FORM : Kind.NEAR_MISS))
+                .orElseGet(() -> missing(
+                        ATTRIBUTE + name,
+                        similarName(name, attributes.user().stream().map(Attribute::name))
+                                .map(similar -> ATTRIBUTE + similar)));
     }
 
-    private static String whyMissing(byte[] body, List<String> path) {
-        if (MessageBodies.valuesAt(body, List.of()).isEmpty()) {
-            return " (the body is not a JSON object)";
+    /** Looks for another spelling of the first step of the path that the body lacks. */
+    private static Difference missingField(byte[] body, List<String> path) {
+        String field = FIELD + String.join(".", path);
+        List<Content<JsonNode>> parents = MessageBodies.valuesAt(body, List.of());
+        if (parents.isEmpty()) {
+            return new Difference("no " + field + " (the body is not a JSON object)");
         }
-        List<String> parent = path.subList(0, path.size() - 1);
-        List<String> siblings = MessageBodies.valuesAt(body, parent).stream()
-                .flatMap(found -> found.value().propertyNames().stream())
-                .toList();
-        String prefix = FIELD + (parent.isEmpty() ? "" : String.join(".", parent) + ".");
-        return similarName(prefix, path.get(parent.size()), siblings);
+        String prefix = FIELD;
+        int step = 0;
+        for (; step < path.size() - 1; step++) {
+            List<Content<JsonNode>> children = MessageBodies.valuesAt(body, path.subList(0, step + 1));
+            if (children.isEmpty()) {
+                break;
+            }
+            parents = children;
+            prefix += path.get(step) + ".";
+        }
+        Stream<String> siblings = parents.stream().flatMap(parent -> parent.value().propertyNames().stream());
+        return missing(field, similarName(path.get(step), siblings).map(prefix::concat));
     }
 
-    private static String similarName(String prefix, String name, Collection<String> names) {
-        return FailureTexts.closest(name, names)
-                .map(similar -> " (but it has " + prefix + similar + ")")
-                .orElse("");
+    private static Optional<String> similarName(String name, Stream<String> names) {
+        return names.filter(each -> !each.equals(name) && NearMiss.isSpelledAlike(each, name))
+                .findFirst();
+    }
+
+    private static Difference missing(String name, Optional<String> similar) {
+        return similar.map(other -> new Difference("no " + name + " (but it has " + other + ")", Kind.NEAR_MISS))
+                .orElseGet(() -> new Difference("no " + name));
     }
 
     private boolean accepts(Content<?> content) {

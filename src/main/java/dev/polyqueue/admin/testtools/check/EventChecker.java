@@ -9,8 +9,10 @@ import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.platform.AccountWarningLog;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,7 @@ class EventChecker {
     private final WrongAccountDetector wrongAccount;
     private final MessageDescriber describer;
     private final DatabaseBulkhead database;
+    private final AccountWarningLog warnings;
 
     EventChecker(
             History history,
@@ -37,13 +40,15 @@ class EventChecker {
             CountedWait countedWait,
             WrongAccountDetector wrongAccount,
             MessageDescriber describer,
-            DatabaseBulkhead database) {
+            DatabaseBulkhead database,
+            AccountWarningLog warnings) {
         this.history = history;
         this.finder = finder;
         this.countedWait = countedWait;
         this.wrongAccount = wrongAccount;
         this.describer = describer;
         this.database = database;
+        this.warnings = warnings;
     }
 
     /** @param cursor the event number up to which the history was examined */
@@ -153,6 +158,9 @@ class EventChecker {
                 refuseNearMiss(claim);
             }
             objection.ifPresent(reason -> reason.refuse(accounts, claim));
+            if (expected.isNone()) {
+                warnOfNearMisses(sources);
+            }
             return result();
         }
 
@@ -163,6 +171,13 @@ class EventChecker {
                         + describer.nearMiss(event, filter.differences(event));
                 throw CheckFailedException.conflict("NearMiss", text, accounts);
             });
+        }
+
+        private void warnOfNearMisses(List<EventSource> sources) {
+            String account = Collections.min(accounts); // any will do, because they are listed and reset together
+            new EventExplanation(filter, sources, expected, describer)
+                    .warnings(cursor.all())
+                    .forEach(warning -> warnings.add(account, warning));
         }
 
         private void checkDeadLetterQueue(List<EventSource> sources) {

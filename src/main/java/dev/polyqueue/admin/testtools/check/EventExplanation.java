@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the failure message of an event check: what was expected, what came close, and what became of the messages.
+ * Also builds the warnings of a check for none that has passed.
  */
 final class EventExplanation {
 
@@ -55,8 +56,7 @@ final class EventExplanation {
      * @param all all events of the checked accounts
      */
     String of(List<MessageEvent> found, List<MessageEvent> all) {
-        List<MessageEvent> latestFirst = new ArrayList<>(all.subList(Math.max(0, all.size() - MAX_EVENTS), all.size()));
-        Collections.reverse(latestFirst);
+        List<MessageEvent> latestFirst = latestFirst(all);
         StringBuilder text = new StringBuilder(expected.notMet(filter.noun(), filter.criteria(), found.size()));
         List<MessageEvent> shown;
         if (found.size() > expected.count()) {
@@ -75,6 +75,33 @@ final class EventExplanation {
             text.append(" There has been no message activity.");
         }
         return text.toString();
+    }
+
+    /**
+     * Warns that a check for none may have passed because of a mistake: a message only just missed the check's
+     * criteria, or the filter of a checked consumer group or subscription.
+     */
+    List<String> warnings(List<MessageEvent> all) {
+        List<MessageEvent> events = latestFirst(all);
+        Stream<String> ofCriteria = events.stream()
+                .filter(filter::isNearMiss)
+                .limit(1)
+                .map(event -> describer.differences(event, filter.differences(event)));
+        Stream<MessageEvent> skips = events.stream()
+                .filter(event -> !UnmatchedMessageFinder.isUnmatched(event)) // those have their own warning
+                .flatMap(event -> directSkip(event).stream())
+                .filter(filter::selectsMessage);
+        return Stream.concat(
+                        ofCriteria, describer.nearFilterMisses(skips).limit(1).map(describer::skip))
+                .map(miss -> "The check that " + expected.claim(filter.noun(), filter.criteria())
+                        + " passed, but there is a near miss. " + miss)
+                .toList();
+    }
+
+    private static List<MessageEvent> latestFirst(List<MessageEvent> all) {
+        List<MessageEvent> latest = new ArrayList<>(all.subList(Math.max(0, all.size() - MAX_EVENTS), all.size()));
+        Collections.reverse(latest);
+        return latest;
     }
 
     /** Finds events with the right type and source but the wrong message, one for each distinct set of differences. */

@@ -202,6 +202,14 @@ final class EventFilter {
                 && compare(event).stream().allMatch(Difference::isOnlyInForm);
     }
 
+    /** Whether the event has the right type and source, and its message misses a criterion in a suspicious way. */
+    boolean isNearMiss(MessageEvent event) {
+        return !criteria.isEmpty()
+                && selectsType(event)
+                && selectsSource(event.source())
+                && compare(event).stream().anyMatch(Difference::isNearMiss);
+    }
+
     /** Describes how the event's message differs from the criteria, such as "body.id=41" or "no attribute.color". */
     List<String> differences(MessageEvent event) {
         return compare(event).stream().map(Difference::text).toList();

@@ -7,17 +7,20 @@ import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventCursor;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageCopy;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNameResolver;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.testtools.ServerState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -133,10 +136,43 @@ final class IdleWarningTracker implements AccountState, ServerState {
         Set<Object> used = identities(events.stream().map(MessageEvent::source).distinct());
         return test.awaited.values().stream()
                 .filter(groups -> groups.stream().noneMatch(group -> used.contains(group.identity())))
-                .map(groups -> groups.size() == 1 ? names.label(groups.get(0)) : names.name(groups.get(0)))
-                .map(name -> "The idle check proved nothing because no message reached " + name
-                        + " during the test. Do both the test and the application use that queue? To check that it"
-                        + " stays empty, use expectNone (expect_none in Python).");
+                .flatMap(groups -> whyUnused(groups, events).stream());
+    }
+
+    /** Empty if filters lost the messages that were meant for the groups, because that has its own warning. */
+    private Optional<String> whyUnused(List<EventSource> groups, List<MessageEvent> events) {
+        InQueue first = (InQueue) groups.get(0);
+        QueueKey queue = first.queue().key();
+        List<MessageEvent> offered = events.stream()
+                .filter(event -> !first.isDeadLetterGroup() && isOfferedTo(queue, event))
+                .toList();
+        if (offered.stream().anyMatch(UnmatchedMessageFinder::isUnmatched)) {
+            return Optional.empty();
+        }
+        Set<Object> awaited = identities(groups.stream());
+        Optional<MessageEvent> skip = offered.stream()
+                .flatMap(event -> event.source() instanceof InTopic in
+                        ? Stream.of(
+                                event.narrowedTo(each -> queue.equals(in.topic().queueOf(each))))
+                        : names
+                                .skip(event, group -> awaited.contains(new InQueue(first.queue(), group).identity()))
+                                .stream())
+                .findFirst();
+        return Optional.of("The idle check proved nothing because no message reached "
+                + (groups.size() == 1 ? names.label(first) : names.name(first)) + " during the test. "
+                + skip.map(describer::skip).orElse("Do both the test and the application use that queue?")
+                + " To check that it stays empty, use expectNone (expect_none in Python).");
+    }
+
+    /** Whether the message was sent to the queue, or would have been but for a subscription's filter. */
+    private static boolean isOfferedTo(QueueKey queue, MessageEvent event) {
+        if (event.source() instanceof InTopic in) {
+            return event.isNotSelected()
+                    && in.subscriptions().stream().map(in.topic()::queueOf).anyMatch(queue::equals);
+        }
+        return event.source() instanceof InQueue in
+                && in.queue().key().equals(queue)
+                && (event.type() == EventType.SENT || event.type() == EventType.DROPPED);
     }
 
     private Stream<String> deadLettered(Test test, List<MessageEvent> events) {

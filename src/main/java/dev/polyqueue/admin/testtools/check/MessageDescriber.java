@@ -91,6 +91,16 @@ final class MessageDescriber {
         return message(event) + " " + wentNowhere(event) + ".";
     }
 
+    /** Like {@link #unmatched(MessageEvent)}, but first counts all such messages of the example's queue or topic. */
+    String unmatched(MessageEvent example, int count, boolean isLowerBound) {
+        if (count == 1) {
+            return unmatched(example);
+        }
+        return (isLowerBound ? "At least " : "") + count + " messages "
+                + (example.type() == EventType.DROPPED ? "were dropped from " : "matched no subscription to topic ")
+                + names.name(example.source()) + ". For example: " + unmatched(example);
+    }
+
     private String wentNowhere(MessageEvent event) {
         String name = names.name(event.source());
         if (event.type() == EventType.DROPPED && event.detail() != null) { // by a trigger
@@ -102,7 +112,6 @@ final class MessageDescriber {
                 + reason(event);
     }
 
-    /** Quotes the latest failure of a function for the message, as a sentence; empty if there was none. */
     /** A sentence with a leading space, or nothing if no function has failed on the message. */
     static String failure(MessageCopy copy) {
         MessageEvent failure = copy.failure();
@@ -154,7 +163,17 @@ final class MessageDescriber {
 
     /** Describes, on a new line, how the event's message differs from what a check expects. */
     String nearMiss(MessageEvent event, List<String> differences) {
-        return "\n- " + message(event) + " has " + FailureTexts.list(differences) + ".";
+        return "\n- " + differences(event, differences);
+    }
+
+    /** Like {@link #nearMiss}, as a sentence. */
+    String differences(MessageEvent event, List<String> differences) {
+        return message(event) + " has " + FailureTexts.list(differences) + ".";
+    }
+
+    /** Says who skipped the message of a {@code skipped} event, and why. */
+    String skip(MessageEvent event) {
+        return message(event) + " " + state(MessageCopy.first(event.source(), event)) + ".";
     }
 
     /** Describes an event with its time in UTC, as in "12:00:01.250 sent in orders: 7 {"id": "42"}". */

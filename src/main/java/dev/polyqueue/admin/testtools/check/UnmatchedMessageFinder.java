@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.history.EventCursor;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.EventType;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
@@ -32,20 +34,33 @@ final class UnmatchedMessageFinder {
 
     /** Returns one example since the last reset for each queue and topic: the first near miss, or else the first. */
     List<MessageEvent> examples(Set<String> accounts) {
-        return history.sinceReset(accounts).stream()
+        return bySource(history.sinceReset(accounts)).map(this::example).toList();
+    }
+
+    /** Returns one warning for each queue and topic, with the number of its messages and an example. */
+    List<String> warnings(Set<String> accounts) {
+        EventCursor cursor = new EventCursor(history, accounts, null);
+        return bySource(cursor.all())
+                .map(events -> describer.unmatched(example(events), events.size(), cursor.isIncomplete()))
+                .toList();
+    }
+
+    private MessageEvent example(List<MessageEvent> events) {
+        return describer.nearFilterMisses(events.stream()).findFirst().orElse(events.get(0));
+    }
+
+    private static Stream<List<MessageEvent>> bySource(List<MessageEvent> events) {
+        return events.stream()
                 .filter(UnmatchedMessageFinder::isUnmatched)
                 .collect(Collectors.groupingBy(
                         UnmatchedMessageFinder::queueOrTopic, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .limit(MAX_SOURCES)
-                .map(events ->
-                        describer.nearFilterMisses(events.stream()).findFirst().orElse(events.get(0)))
-                .toList();
+                .limit(MAX_SOURCES);
     }
 
     /** A topic without subscriptions skips nothing, and is usual in the test of a producer. */
-    private static boolean isUnmatched(MessageEvent event) {
+    static boolean isUnmatched(MessageEvent event) {
         return event.source() instanceof InTopic in
                 ? event.isNotSelected()
                         && in.subscriptions().size()

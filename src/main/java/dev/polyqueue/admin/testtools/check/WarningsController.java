@@ -21,17 +21,11 @@ class WarningsController {
     private final AccountWarningLog warnings;
     private final UnmatchedMessageFinder unmatchedFinder;
     private final IdleWarningTracker idle;
-    private final MessageDescriber describer;
 
-    WarningsController(
-            AccountWarningLog warnings,
-            UnmatchedMessageFinder unmatchedFinder,
-            IdleWarningTracker idle,
-            MessageDescriber describer) {
+    WarningsController(AccountWarningLog warnings, UnmatchedMessageFinder unmatchedFinder, IdleWarningTracker idle) {
         this.warnings = warnings;
         this.unmatchedFinder = unmatchedFinder;
         this.idle = idle;
-        this.describer = describer;
     }
 
     /** @param warnings one line of text per warning */
@@ -40,16 +34,15 @@ class WarningsController {
     /**
      * Lists an account's warnings. Warnings cover what has happened since the last reset, such as a delivery that AWS
      * would reject. Each is listed once. Messages that reached no consumer group, function or subscription come first,
-     * with one example each for up to ten queues and topics. Next come up to ten warnings about queues that a test
-     * waited on to become idle, but that had no messages or had dead letters that no check looked at. Up to ten other
-     * warnings follow, and a final line tells you if there are more.
+     * with a count and an example for up to ten queues and topics. Next come up to ten warnings about queues that a
+     * test waited on to become idle, but that had no messages or had dead letters that no check looked at. Up to ten
+     * other warnings follow, and a final line tells you if there are more.
      */
     @GetMapping
     WarningList listWarnings(TestAccounts accounts) {
         // Not stored, because what the test does later may change them
         Stream<String> current = Stream.concat(
-                        unmatchedFinder.examples(accounts.names()).stream().map(describer::unmatched),
-                        idle.of(accounts.names()).stream())
+                        unmatchedFinder.warnings(accounts.names()).stream(), idle.of(accounts.names()).stream())
                 .map(AccountWarningLog::line);
         return new WarningList(
                 Stream.concat(current, warnings.of(accounts.names()).stream()).toList());
