@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The kept server's end of the {@link ControlChannel}. It grants one lease at a time. */
 public final class ControlServer {
@@ -42,8 +43,12 @@ public final class ControlServer {
         void endLease();
     }
 
+    /** Deep enough for PostgreSQL's programs and its data directory, but not for the data files, which come and go. */
+    private static final int FILE_DEPTH = 2;
+
     private final LeaseHandler handler;
     private final Semaphore free = new Semaphore(1);
+    private volatile List<Path> files = List.of();
     private volatile String url = "";
     private volatile long idleSince = System.nanoTime();
     private volatile Duration keepTime = RunVariables.DEFAULT_KEEP_TIME;
@@ -55,6 +60,9 @@ public final class ControlServer {
     /** Accepts connections until the process ends. */
     public void listen(Path file) throws IOException {
         CachedJar.retainRunningJar(); // the launcher does so only until its lease ends
+        try (Stream<Path> tree = Files.walk(Path.of(System.getProperty(DIRECTORY_PROPERTY)), FILE_DEPTH)) {
+            files = tree.toList();
+        }
         ServerSocketChannel socket = bind(file);
         startThread(() -> accept(socket));
     }
@@ -114,6 +122,7 @@ public final class ControlServer {
     }
 
     private void lease(ControlChannel channel, Path directory, String queueFiles, Duration keep) throws IOException {
+        checkFiles();
         keepTime = keep;
         try {
             url = handler.beginLease(directory, queueFiles);
@@ -124,6 +133,16 @@ public final class ControlServer {
         } finally {
             handler.endLease();
         }
+    }
+
+    /**
+     * Anybody may empty the temporary directory between runs. A query would not reveal that, because PostgreSQL goes on
+     * answering from its open files for up to a minute. The launcher replaces a server that fails this check.
+     */
+    private void checkFiles() {
+        files.stream().filter(Files::notExists).findFirst().ifPresent(file -> {
+            throw new IllegalStateException(file + " was deleted");
+        });
     }
 
     private static void startThread(Runnable task) {

@@ -53,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.FileSystemUtils;
 
 /** Servers that are kept between test runs. The tests are ordered, so that they need few starts. */
 @Slow
@@ -415,6 +416,23 @@ class KeptServerIT {
         assertThat(server.info().command()).isEmpty();
     }
 
+    /** PostgreSQL goes on answering from its open files for a while, so the server seems to be well. */
+    @Order(12)
+    @Test
+    void aServerWhoseFilesWereDeletedIsReplaced() throws Exception {
+        Run first = lease(Map.of());
+        KeptServer server = keptServer(first);
+        first.finish();
+        lease(Map.of()).finish(); // opens every file that cleaning needs
+        FileSystemUtils.deleteRecursively(server.directory());
+
+        Run second = lease(Map.of());
+
+        assertThat(second.hasStartedAServer()).isTrue();
+        assertThat(server.process().info().command()).isEmpty();
+        assertNoTraces(second.url());
+    }
+
     @Order(13)
     @Test
     void anUnusedServerPausesAndThenEndsAndDeletesItsData() throws Exception {
@@ -526,7 +544,12 @@ class KeptServerIT {
         return run;
     }
 
-    private record KeptServer(ProcessHandle process, Path log) {}
+    private record KeptServer(ProcessHandle process, Path log) {
+
+        Path directory() throws IOException {
+            return Path.of(Files.readAllLines(log.resolveSibling("server")).get(3));
+        }
+    }
 
     private static KeptServer keptServer(Run run) throws Exception {
         String status = runs.outputOf("status");
@@ -537,8 +560,7 @@ class KeptServerIT {
     }
 
     private static JdbcClient databaseOf(Run run) throws Exception {
-        Path data = Path.of(Files.readAllLines(keptServer(run).log().resolveSibling("server"))
-                .get(3));
+        Path data = keptServer(run).directory();
         try (Stream<Path> files = Files.find(data, 3, (file, attributes) -> file.endsWith("postmaster.pid"))) {
             Path pidFile = files.findAny().orElseThrow();
             return JdbcClient.create(new DriverManagerDataSource(
