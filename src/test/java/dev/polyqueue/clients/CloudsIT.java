@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CloudsIT {
 
     private static final Path RESOLVER = Path.of("clients/java/src/resolver").toAbsolutePath();
+    private static final String UNGUARDED = "cannot block the MNS SDK";
 
     private final List<String> requestedHosts = new CopyOnWriteArrayList<>();
     private final Map<String, String> variables = new HashMap<>();
@@ -97,6 +98,8 @@ class CloudsIT {
 
         developer.deleteAccount();
         assertThat(run.output()).contains("passed: 9");
+        assertThat(run.output().lines().filter(line -> line.contains(UNGUARDED)))
+                .hasSize(Runtime.version().feature() == 17 ? 1 : 0);
         assertThat(requestedHosts).isEqualTo(hosts("allow"));
     }
 
@@ -128,8 +131,18 @@ class CloudsIT {
         Run run = start(jdk.get().resolve("bin/java").toString(), List.of(), "RefusedFromJava18")
                 .finish();
 
-        assertThat(run.output()).contains("passed: 1");
+        assertThat(run.output()).contains("passed: 1").doesNotContain(UNGUARDED);
         assertThat(requestedHosts).isEmpty();
+    }
+
+    @Test
+    void theWarningAboutJava17CanBeTurnedOff() throws Exception {
+        variables.put("POLYQUEUE_GUARD_WARNING", "false");
+
+        Run run =
+                start(TestRuns.JAVA, List.of(hostsFile()), "DefaultCredentials").finish();
+
+        assertThat(run.output()).contains("passed: 1").doesNotContain(UNGUARDED);
     }
 
     @Test

@@ -61,9 +61,10 @@ public final class PolyqueueTestListener implements TestExecutionListener {
                 .filter(each -> each.annotation().isPresent() && each.framework() == Framework.QUARKUS)
                 .collect(Collectors.groupingBy(each -> each.type().getClassLoader()));
         redirected = all.stream().filter(this::isRedirected).collect(Collectors.toMap(TestClass::id, each -> each));
-        if (all.stream().anyMatch(each -> each.annotation().isPresent())) {
-            QueueHosts.refuse();
-        }
+        all.stream()
+                .filter(each -> each.annotation().isPresent())
+                .findFirst()
+                .ifPresent(each -> QueueHosts.refuse(each.type().getClassLoader()));
         if (!redirected.isEmpty()) {
             SdkSystemProperties.selectNone(this); // static initializers may run before their class has started
         }

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueHosts {
 
+    /** A resource that shows that the MNS SDK is on the class path. */
+    static final String MNS_SDK = "com/aliyun/mns/client/MNSClient.class";
+
     /** A system property, because Quarkus loads its own copy of this class. */
     private static final String REFUSING = "dev.polyqueue.refusing-queue-hosts";
 
@@ -38,9 +41,20 @@ final class QueueHosts {
     /**
      * Lasts until the JVM exits, because an application may go on polling while other tests run, and after the last.
      */
-    static void refuse() {
+    static void refuse(ClassLoader tests) {
         if (System.setProperty(REFUSING, "true") == null) {
             ProxySelector.setDefault(new RefusingSelector(ProxySelector.getDefault()));
+            warnIfUnguarded(tests);
+        }
+    }
+
+    private static void warnIfUnguarded(ClassLoader tests) {
+        if (Runtime.version().feature() < 18
+                && tests.getResource(MNS_SDK) != null
+                && !TestSettings.find("guard-warning").orElse("").equalsIgnoreCase("false")) {
+            System.err.println("Polyqueue warning: On Java 17, Polyqueue cannot block the MNS SDK's requests to Alibaba"
+                    + " Cloud, so a client with the real endpoint can reach your real queues. Run your tests on Java 18"
+                    + " or later, or set POLYQUEUE_GUARD_WARNING=false to hide this warning.");
         }
     }
 

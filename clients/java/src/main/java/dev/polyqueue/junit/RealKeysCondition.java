@@ -39,7 +39,7 @@ final class RealKeysCondition implements ExecutionCondition {
             new Sdk(
                     "The MNS SDK",
                     "Alibaba Cloud",
-                    List.of("com/aliyun/mns/client/MNSClient.class"),
+                    List.of(QueueHosts.MNS_SDK),
                     List.of("ALIBABA_CLOUD_ACCESS_KEY_ID"),
                     "(LTAI|STS\\.).*"));
 
