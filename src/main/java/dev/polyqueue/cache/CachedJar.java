@@ -89,12 +89,34 @@ public final class CachedJar {
         prepare(true);
     }
 
+    /**
+     * Creates the missing entries, and returns when they are complete.
+     *
+     * @throws IOException if they cannot be created
+     */
+    public void prepareAndWait() throws IOException {
+        if (cache == null) {
+            throw new IOException("Cannot use the cache directory. Set XDG_CACHE_HOME to a directory of your own");
+        }
+        if (!isPrepared(cache)) {
+            Preparation.start(List.of(), jar, cache, true).onExit().join();
+        }
+        if (!isPrepared(cache)) {
+            throw new IOException("Cannot fill the cache in " + cache.directory()
+                    + ". Another process may be doing so, the disk may be full, or the server may not start");
+        }
+    }
+
+    private boolean isPrepared(UserCache cache) {
+        return cache.contains(extractedEntry())
+                && cache.contains(archiveEntry(cache.path(extractedEntry()).resolve(JAR)));
+    }
+
     private void prepare(boolean untilExit) {
         if (cache == null) {
             return;
         }
-        Path extracted = cache.path(extractedEntry()).resolve(JAR);
-        if (cache.contains(extractedEntry()) && cache.contains(archiveEntry(extracted))) {
+        if (isPrepared(cache)) {
             cache.removeUnused();
             return;
         }

@@ -1,15 +1,18 @@
 package dev.polyqueue.launcher;
 
+import dev.polyqueue.cache.CachedJar;
 import dev.polyqueue.cache.UserCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs the commands {@code lease}, {@code status} and {@code stop}. */
+/** Runs the commands {@code lease}, {@code status}, {@code stop} and {@code prepare}. */
 public final class Launcher {
 
-    private static final List<String> COMMANDS = List.of("lease", "status", "stop");
+    private static final List<String> COMMANDS = List.of("lease", "status", "stop", "prepare");
 
     private Launcher() {}
 
@@ -30,6 +33,7 @@ public final class Launcher {
             switch (arguments[0]) {
                 case "lease" -> new LeaseCommand(new RunVariables(System.getenv())).holdUntilInputEnds();
                 case "status" -> status();
+                case "prepare" -> CachedJar.of(runningJar("prepare")).prepareAndWait();
                 default -> stop();
             }
             return 0;
@@ -37,6 +41,14 @@ public final class Launcher {
             System.err.println(e.getMessage());
             return 1;
         }
+    }
+
+    static Path runningJar(String command) throws IOException {
+        Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
+        if (!Files.isRegularFile(jar)) {
+            throw new IOException("The " + command + " command must be run as java -jar polyqueue.jar " + command);
+        }
+        return jar;
     }
 
     private static void status() throws IOException {

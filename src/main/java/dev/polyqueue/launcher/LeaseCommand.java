@@ -49,10 +49,7 @@ final class LeaseCommand {
     LeaseCommand(RunVariables variables) throws IOException {
         this.variables = variables;
         this.keepTime = variables.keepTime();
-        this.jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
-        if (!Files.isRegularFile(jar)) {
-            throw new IOException("The lease command must be run as java -jar polyqueue.jar lease");
-        }
+        this.jar = Launcher.runningJar("lease");
         this.cachedJar = CachedJar.of(jar);
     }
 

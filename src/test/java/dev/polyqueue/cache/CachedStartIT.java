@@ -64,15 +64,18 @@ class CachedStartIT {
     }
 
     @Test
-    void theJarIsPreparedInTheBackgroundAndUsedUntilItIsDamaged() throws IOException {
-        UserCache cache = UserCache.open(caches).orElseThrow();
+    void theJarIsPreparedAndUsedUntilItIsDamaged() throws IOException {
+        UserCache cache = UserCache.open(caches.resolve("polyqueue")).orElseThrow();
         CachedJar jar = new CachedJar(JAR, cache);
         List<String> plain = List.of(CachedJar.JAVA, "-jar", JAR.toString());
         assertThat(jar.command(List.of())).isEqualTo(plain);
 
         aPreparationThatIsGivenUpLeavesNoProcess(cache);
-        Process preparation = prepare(cache);
+        ProcessBuilder prepare = new ProcessBuilder(CachedJar.JAVA, "-jar", JAR.toString(), "prepare");
+        prepare.environment().putAll(Map.of("XDG_CACHE_HOME", caches.toString(), "LOCALAPPDATA", caches.toString()));
+        Process preparation = prepare.start();
         await().atMost(PATIENCE).until(() -> !preparation.isAlive());
+        assertThat(preparation.exitValue()).isZero();
 
         // With these options, Java exits if the archive does not fit
         List<String> command = jar.command(List.of(

@@ -19,7 +19,7 @@ public final class Usage {
             Polyqueue is a queue server compatible with Amazon SQS and SNS, OCI Queue and Alibaba Cloud MNS.
 
             Usage: java -jar polyqueue.jar [--<setting>=<value> ...]
-                   java -jar polyqueue.jar lease | status | stop
+                   java -jar polyqueue.jar lease | status | stop | prepare
 
             The server runs until you press Ctrl-C or send it SIGTERM. All settings are optional. Common settings:
 
@@ -39,12 +39,13 @@ public final class Usage {
                                                     request was sent to
 
             To speed up test runs, the test clients keep up to two servers running for 30 minutes after their last use.
-            These commands manage the kept servers:
+            These commands manage the kept servers and the cache:
 
               lease    Reserve a clean server, print POLYQUEUE_URL=<url>, and hold it until standard input is closed.
                        The server is not kept if CI or POLYQUEUE_EPHEMERAL=true is set in the environment
               status   List the kept servers
               stop     Stop the kept servers and delete their data
+              prepare  Fill the cache that lets test servers start faster, so that a CI job can save it
 
             All settings, as environment variables with their defaults:
 
