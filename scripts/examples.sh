@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs the tests of the examples, each as a separate project in a temporary directory, with what scripts/install.sh has installed.
 # AWS's variables hold a developer's keys and point at a local listener, which must get no request. The tests in
-# scripts/examples/checks/<example> are added to the example's own.
+# scripts/examples/checks/<example> are added to the example's own, and the run must print each line of its output.txt.
+# An example with a build.gradle runs with Gradle if that is installed, as it is in CI, and otherwise with Maven.
 # They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python example needs pytest and boto3.
 #   scripts/examples.sh [--repeat N] [--bugs] [--own-server] [name...]
 #   --repeat N    runs each example N times, and stops at the first failure
@@ -102,6 +103,8 @@ run_tests() {
     npm test
   elif [[ -f pyproject.toml ]]; then
     PYTHONPATH=$PWD/.packages python3 -B -m pytest
+  elif [[ -f build.gradle ]] && command -v gradle >/dev/null; then
+    JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS-} ${quick_start[*]}" gradle --no-daemon --console=plain test --rerun
   else
     MAVEN_OPTS=${quick_start[*]} mvn -q -B test -DargLine="${quick_start[*]}" -DfailIfNoTests
   fi
@@ -121,12 +124,20 @@ expect_no_process() {
   done
 }
 
+expect_output() {
+  local line
+  [[ ! -f $copy/output.txt ]] || while read -r line; do
+    grep -qF -- "$line" "$log" || fail "$(< "$log")"$'\n'"$example did not print: $line"
+  done < "$copy/output.txt"
+}
+
 run_repeatedly() {
   local run passed start=$SECONDS
   for ((run = 1; run <= repeat; run++)); do
     in_copy run_tests && passed=true || passed=false
     expect_no_aws_request
     $passed || fail "$(< "$log")"$'\n'"$example failed in run $run of $repeat."
+    expect_output
     expect_no_process
   done
   echo "ok  $example: $repeat of $repeat in $((SECONDS - start)) s"

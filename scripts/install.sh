@@ -57,7 +57,7 @@ Maven    <dependency>
            <scope>test</scope>
          </dependency>
 Gradle   testImplementation("dev.polyqueue:polyqueue-junit:$version")
-         and add mavenLocal() to your repositories
+         with mavenLocal() and the testLogging block from clients/java/README.md
 Node     $node
 Python   $python
 

@@ -46,6 +46,7 @@ class PagesIT {
             "yaml",
             "json",
             "xml",
+            "groovy",
             "hcl",
             "hocon",
             "mermaid",
