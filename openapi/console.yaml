@@ -3212,6 +3212,11 @@ components:
         reason:
           type: string
           description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (up to ten of them), why a `dropped` message reached no consumer group or function, or why enabled groups skipped a `sent` message"
+        reasons:
+          type: array
+          description: "The same explanation as a list, if more than one consumer group or subscription skipped the message"
+          items:
+            type: string
       required:
       - account
       - api
@@ -3760,6 +3765,10 @@ components:
           type: integer
           format: int64
           description: How many were deleted since then
+        secondsSincePoll:
+          type: integer
+          format: int64
+          description: "How long ago a client or a trigger last asked this server for its messages; 0 while a long poll is waiting, and absent if none has asked since the server started"
         consumerGroupCount:
           type: integer
           format: int32
@@ -3947,6 +3956,10 @@ components:
           type: integer
           format: int64
           description: How many were deleted since then
+        secondsSincePoll:
+          type: integer
+          format: int64
+          description: "How long ago a client or a trigger last asked this server for its messages; 0 while a long poll is waiting, and absent if none has asked since the server started"
         consumerGroupCount:
           type: integer
           format: int32

@@ -1387,6 +1387,11 @@ components:
         reason:
           type: string
           description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (up to ten of them), why a `dropped` message reached no consumer group or function, or why enabled groups skipped a `sent` message"
+        reasons:
+          type: array
+          description: "The same explanation as a list, if more than one consumer group or subscription skipped the message"
+          items:
+            type: string
       required:
       - account
       - api

@@ -4,6 +4,7 @@ import { content, decoded, encoded } from './body.js';
 import { closeLink, mark, reveal, tags } from './elements.js';
 import { size } from './format.js';
 import { indented } from './json.js';
+import { formatReason } from './reasons.js';
 import { address, IMPORT } from './route.js';
 
 const {
@@ -313,7 +314,7 @@ function outcome({ name, displayName, reason }) {
   return li(
     { key: name },
     span({ class: `happening ${state}` }, mark(state), label),
-    div(displayName, reason && div({ class: 'note' }, reason)),
+    div(displayName, reason && div({ class: 'note' }, formatReason(reason))),
   );
 }
 

@@ -3,9 +3,10 @@ import { get, server } from './api.js';
 import { mark, tags } from './elements.js';
 import { addressInTail } from './entries.js';
 import { messages } from './format.js';
+import { reasonList } from './reasons.js';
 import { address } from './route.js';
 
-const { a, div, li, p, ul } = tags;
+const { a, div, p } = tags;
 
 /** @typedef {{ latest?: Schemas['TailEntry'] }} DroppedState */
 
@@ -52,26 +53,7 @@ export class DroppedNotice extends Component {
         ` matched ${queue.dropped === 1 ? 'it' : 'them'}.`,
       ),
       latest && p(a({ href: addressInTail(latest) }, 'The latest message'), ' was skipped by:'),
-      latest && ul(byGroup(latest.event.reason, queue).map((line) => li(line))),
+      latest && reasonList(latest.event),
     );
   }
-}
-
-/**
- * Splits an event's reason into one line for each consumer group.
- *
- * @param {string} reason
- * @param {Queue} queue
- */
-function byGroup(reason, { groups }) {
-  const startsLine = (clause) => groups.some(({ displayName }) => clause.startsWith(`${displayName}: `));
-  return reason
-    .split('; ')
-    .reduce(
-      (lines, clause) =>
-        lines.length === 0 || startsLine(clause)
-          ? [...lines, clause]
-          : [...lines.slice(0, -1), `${lines.at(-1)}; ${clause}`],
-      [],
-    );
 }

@@ -5,6 +5,7 @@ import { closeLink, copyButton, tags } from './elements.js';
 import { eventName, moment, result, sourceName } from './entries.js';
 import { count } from './format.js';
 import { focusPanel } from './keys.js';
+import { reasonList } from './reasons.js';
 import { address } from './route.js';
 
 const { a, article, dd, div, dl, dt, h2, header, li, ol, p, span } = tags;
@@ -86,7 +87,7 @@ export class EntryPanel extends Component {
         ['Topic', topic && a({ href: address({ topic: { api, account, region, name: topic } }) }, topic)],
         ['Subscription', event.subscription],
         ['Endpoint', event.endpoint],
-        ['Reason', event.reason && span({ class: event.type === 'sent' ? '' : 'alarm' }, event.reason)],
+        ['Reason', reasonList(event, event.type === 'sent' ? '' : 'alarm')],
         ['Consumer group', event.consumerGroup ?? event.consumerGroups?.join(', ')],
         ['Message group', message?.messageGroup],
         ['Moved to', event.deadLetterQueue],

@@ -1,11 +1,11 @@
 /* global dagre */
 
 /** In pixels. The nodes of a graph are as wide as the longest name needs. */
-const NODE = { characterWidth: 8, padding: 24, minWidth: 184, maxWidth: 300, height: 74 };
+const NODE = { padding: 24, minWidth: 184, maxWidth: 300, height: 74 };
 /** Two fit side by side on a phone. */
 const NARROW_WIDTH = 156;
-
-const LABEL = { characterWidth: 6.6, padding: 14, maxWidth: 150, height: 20 };
+/** Keeps edges without a label apart. */
+const MIN_LABEL_HEIGHT = 20;
 
 let loading;
 
@@ -59,7 +59,12 @@ export function components(nodes, edges) {
  */
 export function layout(nodes, edges, isVertical) {
   const ids = nodes.map(({ id }) => id);
-  const needed = Math.max(...nodes.map(({ name }) => name.length)) * NODE.characterWidth + NODE.padding;
+  const names = measure(
+    'node',
+    'name',
+    nodes.map(({ name }) => name),
+  );
+  const needed = Math.max(...names.map(({ width }) => width)) + NODE.padding;
   const size = {
     width: isVertical ? NARROW_WIDTH : Math.min(NODE.maxWidth, Math.max(NODE.minWidth, needed)),
     height: NODE.height,
@@ -75,10 +80,15 @@ export function layout(nodes, edges, isVertical) {
     marginy: 4,
   });
   ids.forEach((id) => graph.setNode(key(id), { ...size }));
-  edges.forEach(({ from, to, label }) =>
+  const labels = measure(
+    'canvas',
+    'label',
+    edges.map(({ label }) => label),
+  );
+  edges.forEach(({ from, to }, i) =>
     graph.setEdge(key(from), key(to), {
-      width: Math.min(LABEL.maxWidth, label.length * LABEL.characterWidth + LABEL.padding),
-      height: LABEL.height,
+      width: labels[i].width,
+      height: Math.max(MIN_LABEL_HEIGHT, labels[i].height),
       labelpos: 'c',
     }),
   );
@@ -96,6 +106,23 @@ export function layout(nodes, edges, isVertical) {
       return { x: edge.x, y: edge.y, path: curve(graph.node(key(from)), edge, graph.node(key(to)), boxes, isVertical) };
     }),
   };
+}
+
+/**
+ * Returns the sizes that the style sheet and the user's fonts give some texts.
+ *
+ * @param {string} parentClass
+ * @param {string} className
+ * @param {string[]} texts
+ */
+function measure(parentClass, className, texts) {
+  const create = (name, properties) => Object.assign(document.createElement(name), properties);
+  const parent = document.body.appendChild(create('div', { className: parentClass }));
+  const elements = texts.map((textContent) => parent.appendChild(create('span', { className, textContent })));
+  elements.forEach(({ style }) => (style.width = 'max-content'));
+  const sizes = elements.map(({ offsetWidth, offsetHeight }) => ({ width: offsetWidth, height: offsetHeight }));
+  parent.remove();
+  return sizes;
 }
 
 /**

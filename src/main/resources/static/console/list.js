@@ -33,7 +33,7 @@ const MAX_LINK = 60_000;
 /**
  * The messages of a queue that match the filters in the address, and what can be done with them.
  *
- * @extends {Component<Omit<QueueProps, 'refresh'> & { groups: string[][] }, MessageListState>}
+ * @extends {Component<Omit<QueueProps, 'refresh'>, MessageListState>}
  */
 export class MessageList extends Component {
   /** @type {MessageListState} */
@@ -215,17 +215,16 @@ export class MessageList extends Component {
   chooseNone = () => this.setState({ chosen: new Map(), isAll: false });
 
   render() {
-    const { queue, route, groups } = this.props;
+    const { queue, route } = this.props;
     const { visible, inFlight, delayed } = this.props.group;
     return section(
       { 'aria-label': 'Messages', class: 'messages', ref: this.list },
       (this.isSearch() ||
-        groups.length > 1 ||
+        queue.groups.length > 1 ||
         visible + inFlight + delayed !== 0 ||
         (server.testTools && queue.deleted > 0)) &&
         h(SearchForm, {
           filters: route.filters,
-          groups,
           isOrdered: !queue.fifo,
           bodies: [
             ...this.state.messages.map(({ decodedBody }) => decodedBody),

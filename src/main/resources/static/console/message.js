@@ -6,6 +6,7 @@ import { sendCommand } from './command.js';
 import { closeLink, copyButton, mark, tags, when } from './elements.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
+import { reasonList } from './reasons.js';
 import { address, NEW } from './route.js';
 import { searchedText } from './search.js';
 import { stateNames } from './states.js';
@@ -270,23 +271,22 @@ function history(events) {
     h2('History'),
     ol(
       { class: 'history' },
-      events.map(
-        ({ number, type, time, client, queue, topic, visibleAt, deadLetterQueue, maxReceiveCount, reason }, i) =>
-          li(
-            { key: number, class: type },
-            when(time, new Date(time).toLocaleTimeString()),
-            span(
-              EVENTS[type] ?? type,
-              deadLetterQueue && ` ${deadLetterQueue}`,
-              maxReceiveCount && usedReceives(events, events[i]),
-              (type === 'sent' || type === 'published') && ` to ${queue ?? topic}`,
-              client && ` by ${client} `,
-              queue && reason && `${type === 'sent' ? ';' : ':'} ${reason}`,
-              visibleAt &&
-                (type === 'received' || type === 'extended') &&
-                small('until ', when(visibleAt, momentAfter(time, visibleAt))),
-            ),
+      events.map(({ number, type, time, client, queue, topic, visibleAt, deadLetterQueue, maxReceiveCount }, i) =>
+        li(
+          { key: number, class: type },
+          when(time, new Date(time).toLocaleTimeString()),
+          div(
+            EVENTS[type] ?? type,
+            deadLetterQueue && ` ${deadLetterQueue}`,
+            maxReceiveCount && usedReceives(events, events[i]),
+            (type === 'sent' || type === 'published') && ` to ${queue ?? topic}`,
+            client && ` by ${client} `,
+            visibleAt &&
+              (type === 'received' || type === 'extended') &&
+              small('until ', when(visibleAt, momentAfter(time, visibleAt))),
+            queue && reasonList(events[i], 'note'),
           ),
+        ),
       ),
     ),
   ];

@@ -3,6 +3,7 @@ import { get, Live } from './api.js';
 import { attributeFields, description, newId } from './compose.js';
 import { tags } from './elements.js';
 import { eventName } from './entries.js';
+import { reasonList } from './reasons.js';
 import { address } from './route.js';
 
 const { a, button, code, div, form, h2, input, label, li, ol, p, section, small, textarea } = tags;
@@ -155,11 +156,7 @@ export class PublishForm extends Component {
         ol(
           { class: 'life outcomes' },
           events.map((event) =>
-            li(
-              { key: event.number },
-              eventName(event),
-              div(event.subscriptionName, event.reason && div({ class: 'note' }, event.reason)),
-            ),
+            li({ key: event.number }, eventName(event), div(event.subscriptionName, reasonList(event, 'note'))),
           ),
         ),
     ];

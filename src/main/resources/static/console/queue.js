@@ -19,7 +19,7 @@ import { Settings } from './settings.js';
 import { stateNames } from './states.js';
 import { Triggers } from './triggers.js';
 
-const { a, button, code, div, h1, nav, p, progress, small, span } = tags;
+const { a, button, code, div, h1, label, nav, option, p, progress, select, small, span } = tags;
 
 const TABS = ['', 'visible', 'inFlight', 'delayed'];
 
@@ -117,6 +117,7 @@ export class QueueScreen extends Component {
     const route = this.route();
     return [
       this.heading(queue),
+      queue.groups.length > 1 && this.groupMenu(queue),
       this.tabs(queue),
       this.view(queue) ??
         div(
@@ -129,10 +130,6 @@ export class QueueScreen extends Component {
             group: this.group(),
             changed: this.changed,
             changes: this.state.changes,
-            groups: queue.groups.map((each) => [
-              each.name,
-              groupName(each, queue) + (each.enabled || each.deadLettersOf ? '' : ' (disabled)'),
-            ]),
           }),
           route.message && this.panel(queue),
         ),
@@ -284,13 +281,40 @@ export class QueueScreen extends Component {
     );
   }
 
+  /**
+   * Selects the consumer group or the dead letters that the tabs count. The queue list counts all groups together.
+   *
+   * @param {Queue} queue
+   */
+  groupMenu(queue) {
+    const hasGroups = queue.consumerGroupCount > 1;
+    const { filters } = this.props.route;
+    const choose = ({ target }) =>
+      location.replace(address({ queue, filters: { ...filters, group: target.value, view: '' } }));
+    const size = (group) =>
+      group.enabled || group.deadLettersOf
+        ? count(total(group))
+        : `disabled${total(group) > 0 ? `, ${count(total(group))}` : ''}`;
+    return div(
+      { class: 'group-menu' },
+      label(
+        hasGroups ? 'Consumer group' : 'Show',
+        select(
+          { value: this.group().name, onChange: choose },
+          queue.groups.map((group) => option({ value: group.name }, `${groupName(group, queue)} (${size(group)})`)),
+        ),
+      ),
+      hasGroups && span(`${messages(total(queue))} across all consumer groups`),
+    );
+  }
+
   /** @param {Queue} queue */
   tabs(queue) {
     const { filters } = this.props.route;
     const { view } = filters;
     const state = view ? undefined : (filters.state ?? '');
     const { visible, inFlight, delayed } = this.group();
-    const counts = { '': visible + inFlight + delayed, visible, inFlight, delayed };
+    const counts = { '': total(this.group()), visible, inFlight, delayed };
     const link = (changes) =>
       address({
         queue: this.props.route.queue,
@@ -305,14 +329,14 @@ export class QueueScreen extends Component {
           span({ class: 'count' }, count(counts[name])),
         ),
       ),
-      VIEWS.filter(([, , isPart]) => isPart(queue, this.group())).map(([name, label]) =>
+      VIEWS.filter(([, , isPart]) => isPart(queue, this.group())).map(([name, title]) =>
         a(
           {
             href: link({ state: '', view: name }),
             ref: view === name ? reveal : undefined,
             'aria-current': view === name ? 'page' : undefined,
           },
-          label,
+          title,
         ),
       ),
       span(
@@ -368,6 +392,11 @@ export class QueueScreen extends Component {
       run: () => this.api.request('POST', '/redrive').then(() => this.live?.now()),
     });
   };
+}
+
+/** @param {Queue | ConsumerGroup} counted */
+function total({ visible, inFlight, delayed }) {
+  return visible + inFlight + delayed;
 }
 
 /**

@@ -2,7 +2,7 @@ import { Component, h } from './preact.module.js';
 import { get, Live, server } from './api.js';
 import { ociCommand, SERVER } from './command.js';
 import { copyable, curves, mark, named, SearchField, tags, when } from './elements.js';
-import { Clock, count, rate, Rates } from './format.js';
+import { Clock, count, duration, rate, Rates } from './format.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
 import { sharedStateNames } from './states.js';
 
@@ -10,6 +10,8 @@ const { a, button, div, h1, h2, input, label, option, p, select, small, span, ta
 
 const PAGE = 100;
 const MAX_LIVE = 1000;
+/** A consumer that pauses for no longer than this between receives counts as polling now. */
+const POLLING_SECONDS = 5;
 
 const orders = (names) => [
   ['', 'Problems first'],
@@ -175,6 +177,7 @@ export class QueuesScreen extends Component {
           ),
           th({ class: 'number wide', title: 'Messages per second on this server' }, 'Sent/s'),
           th({ class: 'number wide', title: 'Messages per second on this server' }, 'Deleted/s'),
+          th({ class: 'number wide', title: 'When a consumer last asked this server for messages' }, 'Polled'),
           this.sortable('oldest', 'Oldest', 'number'),
         ),
       ),
@@ -236,6 +239,8 @@ export class QueuesScreen extends Component {
               sources.slice(0, 3).map((source, i) => [i > 0 && ', ', a({ href: sibling(source) }, source)]),
               sources.length > 3 && ` and ${sources.length - 3} more`,
             ),
+          queue.secondsSincePoll >= 0 &&
+            span({ class: 'narrow' }, `polled ${lastPoll(queue.secondsSincePoll).toLowerCase()}`),
           showsOwner && span({ class: 'narrow' }, `${account} · ${region}`),
         ),
       ),
@@ -247,6 +252,7 @@ export class QueuesScreen extends Component {
       hour(queue.lastHour),
       speed(this.rates.of(`sent ${href}`)),
       speed(this.rates.of(`deleted ${href}`)),
+      polled(queue.secondsSincePoll),
       td({ class: 'number' }, when(oldest, oldest && this.clock.since(oldest))),
     );
   }
@@ -281,6 +287,21 @@ function hour(minutes) {
   const text =
     chart && `Up to ${peak(minutes.sent)} sent and ${peak(minutes.deleted)} deleted per minute on this server`;
   return td({ class: 'wide hour', title: text }, chart, chart && span({ class: 'unseen' }, text));
+}
+
+/** @param {number} seconds */
+function lastPoll(seconds) {
+  return seconds <= POLLING_SECONDS ? 'Now' : `${duration(seconds)} ago`;
+}
+
+/** @param {number} [seconds] */
+function polled(seconds) {
+  return seconds === undefined
+    ? td({ class: 'number wide polled zero' }, 'Not yet')
+    : td(
+        { class: 'number wide polled' },
+        span({ class: seconds <= POLLING_SECONDS ? 'pulse' : '' }, lastPoll(seconds)),
+      );
 }
 
 function speed(perSecond) {

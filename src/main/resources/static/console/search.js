@@ -118,7 +118,6 @@ export function described(
  *
  * @extends {Component<{
  *   filters: Filters,
- *   groups: string[][],
  *   isOrdered: boolean,
  *   bodies: (string | undefined)[],
  * }, SearchFormState>}
@@ -140,9 +139,9 @@ export class SearchForm extends Component {
   }
 
   render() {
-    const { filters, groups, isOrdered, bodies } = this.props;
+    const { filters, isOrdered, bodies } = this.props;
     const { isBetween } = this.state;
-    const { by = '', name = '', value = '', order = '', group = 'primary', sent = '' } = filters;
+    const { by = '', name = '', value = '', order = '', sent = '' } = filters;
     const changed = (field) => (event) => filter({ [field]: event.target.value });
     const isOwn = isBetween || sent.includes('~');
     const times = sent.includes('~') ? sent.split('~') : ['', ''];
@@ -180,11 +179,6 @@ export class SearchForm extends Component {
             value: local(times[i]),
             onChange: (event) => this.changePeriod(i, event.target.value),
           }),
-        ),
-      groups.length > 1 &&
-        select(
-          { 'aria-label': 'Consumer group', value: group, onChange: changed('group') },
-          groups.map(([key, title]) => option({ value: key }, title)),
         ),
       isOrdered &&
         select(

@@ -6,6 +6,7 @@ import { eventName, howToRemember, isEmptyReceive, keyOf, moment, result, source
 import { EntryPanel } from './entry.js';
 import { count } from './format.js';
 import { focusPanel } from './keys.js';
+import { reasonList } from './reasons.js';
 import { address, filter } from './route.js';
 import { excerpt, highlighted } from './text.js';
 
@@ -406,9 +407,8 @@ export class TailScreen extends Component {
       event
         ? td(
             { class: 'body' },
-            isProblem && event.reason && span({ class: 'alarm' }, `${event.reason} `),
             span({ dir: 'auto' }, excerpt(entry.excerpt ?? '', filters.value)),
-            !isProblem && event.reason && span({ class: 'note' }, ` · ${event.reason}`),
+            reasonList(event, isProblem ? 'alarm' : 'note'),
           )
         : td(
             { class: 'result' },

@@ -7,6 +7,7 @@ import { eventName, howToRemember, moment } from './entries.js';
 import { Form } from './form.js';
 import { Clock, count, duration, messages } from './format.js';
 import { PublishForm } from './publish.js';
+import { reasonList } from './reasons.js';
 import { address, filter, numberedAccount } from './route.js';
 import { format } from './schema.js';
 
@@ -553,7 +554,7 @@ function outcomes({ remembered, events }) {
           div(
             event.messageId &&
               a({ href: address({ screen: 'tail', filters: { value: event.messageId } }) }, code(event.messageId)),
-            event.reason && div(event.reason),
+            reasonList(event),
           ),
         ),
       ),

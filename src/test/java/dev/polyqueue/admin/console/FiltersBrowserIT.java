@@ -7,6 +7,7 @@ import dev.polyqueue.admin.testtools.CreatedAccount;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +34,8 @@ class FiltersBrowserIT {
                 - name: news
                   subscriptions: [{name: urgent-only, Endpoint: 'acs:mns:cn-local:1:queues/mails', FilterTag: urgent}]
             """;
+
+    private static final String EXECUTIVES = ":team = \"exec-expenses\"";
 
     private static ConsolePages pages;
 
@@ -90,6 +93,9 @@ class FiltersBrowserIT {
         pages.see(By.linkText("The latest message")).click();
         pages.see(By.xpath("//dt[.='Reason']"));
         pages.seeText("lunch 5");
+        assertThat(pages.texts("dd .reasons li")).hasSize(3).last().isEqualTo("Primary Consumer Group: it is disabled");
+        assertThat(pages.texts("tr.open .reasons code")).containsExactly(EXECUTIVES, ":amount >= 1000");
+        assertThat(pages.texts("main")).singleElement().asString().doesNotContain("`");
         pages.picture("dropped-tail");
     }
 
@@ -106,6 +112,39 @@ class FiltersBrowserIT {
         pages.fill("Consumer group", "Primary Consumer Group (disabled)");
         pages.seeText("This consumer group is disabled");
         pages.picture("disabled-group");
+    }
+
+    @Test
+    void aQueuesPageSaysWhichGroupItCountsAndHowThatAddsUpToTheList() {
+        test.put(test.ocid("expenses"), "dinner", Map.of("team", "exec-expenses", "amount", "2000"));
+        test.put(test.ocid("expenses"), "server", Map.of("amount", "5000"));
+
+        openQueue("expenses");
+        pages.seeText("3 messages across all consumer groups");
+        assertThat(pages.see(By.cssSelector(".group-menu label")).getText()).startsWith("Consumer group");
+        pages.seeTexts(".tabs a:first-child", "All1");
+        pages.fill("Consumer group", "large (2)");
+        pages.seeTexts(".tabs a:first-child", "All2");
+        pages.picture("group-menu");
+    }
+
+    @Test
+    void theDiagramShowsWholeFiltersAndNames() {
+        String longer = ":REGION = \"WEST-MIDLANDS\" AND :amount >= 1000 AND :team = \"exec-expenses\" AND :urgent";
+        try (CreatedAccount other = CreatedAccount.with(QUEUES.replace(":amount >= 1000", longer))) {
+            pages.resize("light", 1280);
+            pages.open("diagram?account=" + other.tools.number);
+            pages.seeText("executives");
+
+            assertThat(pages.browser.driver().executeScript("""
+                return [...document.querySelectorAll('.canvas :is(.label, .name)')]
+                  .filter(label => label.scrollWidth <= label.clientWidth && label.scrollHeight <= label.clientHeight)
+                  .map(label => label.textContent);
+                """))
+                    .asInstanceOf(InstanceOfAssertFactories.LIST)
+                    .contains(EXECUTIVES, longer, "urgent", "Primary Consumer Group");
+            pages.picture("whole-filters");
+        }
     }
 
     @Test
@@ -150,6 +189,21 @@ class FiltersBrowserIT {
         pages.seeText("Sent. View message");
         pages.see(By.linkText("View message")).click();
         pages.seeTexts("article.message header h2", "Visible");
+    }
+
+    @Test
+    void theQueueListShowsWhichQueuesArePolled() {
+        pages.open(account + "&sort=name");
+        pages.seeText("expenses");
+        assertThat(pages.texts("td.polled")).containsExactly("Not yet", "Not yet", "Not yet");
+
+        test.get(test.ocid("audit"));
+        test.receiveFromMns("mails");
+        pages.browser
+                .await()
+                .until(driver ->
+                        String.join(",", pages.texts("td.polled")).matches("(Now|.* ago),Not yet,(Now|.* ago)"));
+        pages.picture("polled");
     }
 
     @Test

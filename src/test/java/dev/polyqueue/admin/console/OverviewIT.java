@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,25 @@ class OverviewIT {
                 .containsExactly("c-backlog", "b-delayed", "z-dead", "y-blocked.fifo", "a-empty");
         assertThat(inPagesOfTwo("name")).isSorted().hasSize(5);
         assertThat(client.status("GET", "?sort=best")).isEqualTo(400);
+    }
+
+    @Test
+    void aQueueIsPolledForAsLongAsAConsumerWaits() {
+        String queue = client.createQueue("orders");
+        assertThat(client.get("").at("/queues/0").has("secondsSincePoll")).isFalse();
+
+        client.sqs.receiveMessage(request -> request.queueUrl(queue));
+        await().until(() -> secondsSincePoll() > 0);
+
+        CompletableFuture<?> waiting = CompletableFuture.runAsync(() ->
+                client.sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20)));
+        await().during(Duration.ofMillis(1200)).until(() -> secondsSincePoll() == 0);
+        client.send(queue, "one");
+        waiting.join();
+    }
+
+    private long secondsSincePoll() {
+        return client.get("").at("/queues/0").required("secondsSincePoll").asLong();
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
+import dev.polyqueue.engine.message.ReceiverRegistry;
 import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
@@ -50,6 +51,8 @@ public final class QueueCountCache {
     private final MessageService messages;
     private final MessageEventCounter events;
     private final LastHour lastHour;
+    private final PollTracker polls;
+    private final ReceiverRegistry receivers;
     private final ClockRegistry clocks;
     private final WorkerPool readPool;
     private CompletableFuture<Map<Long, Depth>> running = CompletableFuture.completedFuture(Map.of());
@@ -62,12 +65,16 @@ public final class QueueCountCache {
             MessageService messages,
             MessageEventCounter events,
             LastHour lastHour,
+            PollTracker polls,
+            ReceiverRegistry receivers,
             ClockRegistry clocks,
             WorkerPool readPool) {
         this.depths = depths;
         this.messages = messages;
         this.events = events;
         this.lastHour = lastHour;
+        this.polls = polls;
+        this.receivers = receivers;
         this.clocks = clocks;
         this.readPool = readPool;
     }
@@ -115,6 +122,14 @@ public final class QueueCountCache {
     /** A queue's traffic per minute; null if this server has never sent or deleted a message of it. */
     LastHour.@Nullable Minutes lastHour(long queueId) {
         return events(Event.SENT, queueId) + events(Event.DELETED, queueId) == 0 ? null : lastHour.of(queueId);
+    }
+
+    /** How long ago this server was last asked for a queue's messages: 0 during a long poll, and null if never. */
+    @Nullable
+    Long secondsSincePoll(Queue queue) {
+        boolean isWaitedFor = receivers.waiting(queue).stream()
+                .anyMatch(request -> request.caller().isConnected());
+        return isWaitedFor ? Long.valueOf(0) : polls.secondsSincePoll(queue.id());
     }
 
     /**

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (up to ten
  *     of them), why a {@code dropped} message reached no consumer group or function, or why enabled groups skipped a
  *     {@code sent} message
+ * @param reasons the same explanation as a list, if more than one consumer group or subscription skipped the message
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EventView(
@@ -79,7 +80,8 @@ public record EventView(
         @Nullable String deadLetterQueue,
         @Nullable Integer maxReceiveCount,
         @Nullable Integer attempt,
-        @Nullable String reason) {
+        @Nullable String reason,
+        @Nullable List<String> reasons) {
 
     public static EventView of(MessageEvent event, SourceNameResolver names) {
         TracedMessage message = event.asDelivered().message();
@@ -93,6 +95,7 @@ public record EventView(
                         && in.subscriptions().size() == 1
                 ? in.subscriptions().get(0)
                 : null;
+        List<String> reasons = names.reasons(event);
         return new EventView(
                 event.number(),
                 event.type().label(),
@@ -123,7 +126,8 @@ public record EventView(
                         : null,
                 maxReceiveCount(event),
                 inTopic ? attempts : null,
-                names.reason(event));
+                SourceNameResolver.joined(event, reasons),
+                reasons.size() > 1 ? reasons : null);
     }
 
     /** Returns a copy without the message's ID, group, body and attributes, which are the same in all of its events. */
@@ -154,7 +158,8 @@ public record EventView(
                 deadLetterQueue,
                 maxReceiveCount,
                 attempt,
-                reason);
+                reason,
+                reasons);
     }
 
     private static @Nullable Integer maxReceiveCount(MessageEvent event) {

@@ -219,39 +219,52 @@ public final class SourceNameResolver {
      * if unknown.
      */
     public @Nullable String reason(MessageEvent event) {
+        return joined(event, reasons(event));
+    }
+
+    static @Nullable String joined(MessageEvent event, List<String> reasons) {
+        return reasons.isEmpty()
+                ? null
+                : (event.type() == EventType.SENT ? "skipped by " : "") + String.join("; ", reasons);
+    }
+
+    /** The parts of the {@link #reason}: one for each consumer group or subscription that skipped the message. */
+    List<String> reasons(MessageEvent event) {
+        List<String> detail = Stream.ofNullable(event.detail()).toList();
         if (!(event.source() instanceof InTopic in)) {
             return switch (event.type()) {
                 case SENT ->
                     skip(event, ConsumerGroup::enabled)
-                            .map(skip -> "skipped by " + whySkipped(skip, true))
-                            .orElse(null);
+                            .map(skip -> whySkipped(skip, true))
+                            .orElse(List.of());
                 case DROPPED ->
                     skip(event, group -> true)
                             .map(skip -> whySkipped(skip, true))
-                            .orElse(event.detail());
+                            .orElse(detail);
                 case SKIPPED -> whySkipped(event, false);
-                case RECEIVED -> null;
-                default -> event.detail();
+                case RECEIVED -> List.of();
+                default -> detail;
             };
         }
         if (!event.isNotSelected()) {
-            return event.detail();
+            return detail;
         }
         byte[] body = event.message().body();
         if (body == null) {
-            return null;
+            return List.of();
         }
         Publication.Draft draft = new Publication.Draft(body, event.message().attributes(), event.detail(), "");
         List<Subscription> skipped = in.subscriptions();
         if (skipped.size() == 1) {
-            return whySkipped(in, skipped.get(0), draft);
+            return List.of(whySkipped(in, skipped.get(0), draft));
         }
         int others = skipped.size() - MAX_REASONS;
-        return skipped.stream()
-                .limit(MAX_REASONS)
-                .map(subscription -> name(in, subscription) + ": " + whySkipped(in, subscription, draft))
-                .collect(
-                        Collectors.joining("; ", "", others > 0 ? "; and " + FailureTexts.count(others, "other") : ""));
+        return Stream.concat(
+                        skipped.stream()
+                                .limit(MAX_REASONS)
+                                .map(each -> name(in, each) + ": " + whySkipped(in, each, draft)),
+                        others > 0 ? Stream.of("and " + FailureTexts.count(others, "other")) : Stream.empty())
+                .toList();
     }
 
     private String whySkipped(InTopic source, Subscription subscription, Publication.Draft draft) {
@@ -284,14 +297,14 @@ public final class SourceNameResolver {
     }
 
     /** @param alwaysNamed whether to name even a single group, which is otherwise left to the {@link #label} */
-    private String whySkipped(MessageEvent skip, boolean alwaysNamed) {
+    private List<String> whySkipped(MessageEvent skip, boolean alwaysNamed) {
         InQueue in = (InQueue) skip.source();
         ConsumerGroupActions api = (ConsumerGroupActions) apis.of(in.queue());
         boolean isNamed = alwaysNamed || in.consumerGroups().size() > 1;
         return in.consumerGroups().stream()
                 .map(group -> (isNamed ? api.groupName(in.queue(), group) + ": " : "")
                         + api.whySkipped(group, skip.message().attributes()).orElseThrow())
-                .collect(Collectors.joining("; "));
+                .toList();
     }
 
     /**

@@ -1,0 +1,32 @@
+import { tags } from './elements.js';
+
+const { code, li, ul } = tags;
+
+/** The server quotes filters in backticks, for readers of plain text. */
+const QUOTED = /(?<=[ (])`(.+?)`(?=[ ,)]|$)/s;
+
+/**
+ * Formats a reason, with its filters as code.
+ *
+ * @param {string} reason
+ */
+export function formatReason(reason) {
+  return reason.split(QUOTED).map((part, i) => (i % 2 ? code(part) : part));
+}
+
+/**
+ * Lists an event's reasons, one for each consumer group or subscription that skipped its message.
+ *
+ * @param {Schemas['EventView']} event
+ * @param {string} [kind] a CSS class
+ */
+export function reasonList({ type, reason, reasons }, kind = '') {
+  const lines = reasons?.map((each) => (type === 'sent' ? `skipped by ${each}` : each)) ?? [reason];
+  return (
+    reason &&
+    ul(
+      { class: `reasons ${kind}` },
+      lines.map((line) => li(formatReason(line))),
+    )
+  );
+}
