@@ -9,8 +9,8 @@ info:
     events to the function's endpoint. You set that endpoint in a queue file or with `POLYQUEUE_LAMBDA_ENDPOINT`.
 
     You can run the examples from top to bottom. They need an endpoint for the `billing` function, and a queue named
-    `invoices`, which you can create in the *Amazon SQS* document. Replace `uuid-of-a-mapping` with the `UUID` from
-    *CreateEventSourceMapping*.
+    `invoices`, which you can create in the *Amazon SQS* document. Swagger UI replaces `uuid-of-a-mapping` with the
+    `UUID` from *CreateEventSourceMapping*, unless you type your own value.
 
     * **Credentials**, accounts and regions work as they do for SQS. Sign requests for the `lambda` service.
     * **Error names** are in the `x-amzn-ErrorType` header.
@@ -24,6 +24,8 @@ externalDocs:
 servers:
   - url: ..
     description: The server that served this page
+x-placeholders:
+  uuid-of-a-mapping: {operation: CreateEventSourceMapping, pointer: /UUID}
 security:
   - {}
   - signature: []

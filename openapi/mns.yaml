@@ -3,9 +3,8 @@ openapi: 3.1.0
 info:
   title: Polyqueue as Alibaba Cloud MNS
   description: |
-    You can run the examples from top to bottom. Replace `1-receipt-handle-of-a-message` with the `ReceiptHandle` from
-    *ReceiveMessage*, `1-its-next-receipt-handle` with the one from *ChangeMessageVisibility*, and the other handles
-    with those from *BatchReceiveMessage*.
+    You can run the examples from top to bottom. Swagger UI replaces placeholders such as
+    `1-receipt-handle-of-a-message` with the handles from earlier responses, unless you type your own values.
 
     * **Keys** are checked only if the server has any configured. In that case, every request needs a signature and a
       date.
@@ -3411,3 +3410,16 @@ x-operation-order:
 - Unsubscribe
 - DeleteTopic
 - DeleteQueue
+x-placeholders:
+  "1-receipt-handle-of-a-message":
+    operation: ReceiveMessage
+    pointer: /ReceiptHandle
+  "1-its-next-receipt-handle":
+    operation: ChangeMessageVisibility
+    pointer: /ReceiptHandle
+  "1-receipt-handle-of-another-message":
+    operation: BatchReceiveMessage
+    pointer: /Message/0/ReceiptHandle
+  "1-receipt-handle-of-a-third-message":
+    operation: BatchReceiveMessage
+    pointer: /Message/1/ReceiptHandle

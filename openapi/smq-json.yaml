@@ -6,9 +6,8 @@ info:
     This API cannot create queues or topics. First run *CreateQueue*, *SetQueueAttributes* and *CreateTopic* in the
     *Alibaba Cloud MNS* document. Both APIs share the same queues, topics and messages.
 
-    Then you can run the examples from top to bottom. Replace `2-receipt-handle-of-a-message` with the `ReceiptHandle`
-    from *ReceiveMessage*, `2-its-next-receipt-handle` with the one from *ChangeMessageVisibility*, and the other
-    handles with those from *BatchReceiveMessage*.
+    Then you can run the examples from top to bottom. Swagger UI replaces placeholders such as
+    `2-receipt-handle-of-a-message` with the handles from earlier responses, unless you type your own values.
 
     * **Keys, accounts and regions** work as in the XML API.
     * **Requests** are parsed as JSON regardless of their content type. Unknown fields are ignored, and null counts as
@@ -1300,3 +1299,16 @@ x-operation-order:
 - BatchReceiveMessage
 - BatchDeleteMessage
 - PublishMessage
+x-placeholders:
+  "2-receipt-handle-of-a-message":
+    operation: ReceiveMessage
+    pointer: /ReceiptHandle
+  "2-its-next-receipt-handle":
+    operation: ChangeMessageVisibility
+    pointer: /ReceiptHandle
+  "2-receipt-handle-of-another-message":
+    operation: BatchReceiveMessage
+    pointer: /Messages/0/ReceiptHandle
+  "2-receipt-handle-of-a-third-message":
+    operation: BatchReceiveMessage
+    pointer: /Messages/1/ReceiptHandle

@@ -6,9 +6,9 @@ info:
   version: "2010-03-31"
   summary: The 21 Amazon SNS actions for topics and subscriptions, plus the STS action GetCallerIdentity.
   description: |
-    You can run the examples from top to bottom. Replace `arn-of-a-subscription` and `arn-of-a-confirmed-subscription`
-    with the results of *Subscribe* and *ConfirmSubscription*, and `token-of-a-confirmation` with the `Token` from a
-    confirmation message. To receive the messages, create a queue named `shipping` in the *Amazon SQS* document.
+    You can run the examples from top to bottom. Swagger UI replaces placeholders such as `arn-of-a-subscription` with
+    the ARNs from earlier responses, unless you type your own values. Replace `token-of-a-confirmation` with the `Token`
+    from a confirmation message. To receive the messages, create a queue named `shipping` in the *Amazon SQS* document.
 
     * **Requests** are `POST /` or `GET /`. Send parameters in the query string, as shown here, or in a form body, as
       the SDKs do.
@@ -25,6 +25,9 @@ externalDocs:
 servers:
   - url: ..
     description: The server that served this page
+x-placeholders:
+  arn-of-a-subscription: {operation: Subscribe, pointer: /SubscribeResult/SubscriptionArn}
+  arn-of-a-confirmed-subscription: {operation: ConfirmSubscription, pointer: /ConfirmSubscriptionResult/SubscriptionArn}
 security:
   - {}
   - signature: []

@@ -6,9 +6,8 @@ info:
   version: "2012-11-05"
   summary: All 23 Amazon SQS actions, in the JSON protocol.
   description: |
-    You can run the examples from top to bottom. Replace `receipt-handle-of-a-message` and
-    `receipt-handle-of-another-message` with a `ReceiptHandle` from *ReceiveMessage*, and `handle-of-a-move-task` with
-    the `TaskHandle` from *StartMessageMoveTask*.
+    You can run the examples from top to bottom. Swagger UI replaces placeholders such as
+    `receipt-handle-of-a-message` with the handles from earlier responses, unless you type your own values.
 
     * **Credentials** are checked only if the server has keys configured. In that case, every request must be signed. A
       12-digit access key ID selects the account with that number. All other callers use the server's default account,
@@ -27,6 +26,10 @@ externalDocs:
 servers:
   - url: ..
     description: The server that served this page
+x-placeholders:
+  receipt-handle-of-a-message: {operation: ReceiveMessage, pointer: /Messages/0/ReceiptHandle}
+  receipt-handle-of-another-message: {operation: ReceiveMessage, pointer: /Messages/1/ReceiptHandle}
+  handle-of-a-move-task: {operation: StartMessageMoveTask, pointer: /TaskHandle}
 security:
   - {}
   - signature: []

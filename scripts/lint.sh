@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs the static checks for everything except Java:
 #   Prettier               JavaScript, TypeScript, CSS and HTML
-#   TypeScript and ESLint  the console
+#   TypeScript             the console
+#   ESLint                 the console and our Swagger UI extensions
 #   Ruff                   Python
 #   ShellCheck             shell scripts
 #
@@ -56,8 +57,8 @@ check_console_types() {
   tsc --project "$tools"
 }
 
-lint_console() {
-  (cd src/main/resources/static/console && eslint --config "$tools/eslint.config.js" --max-warnings 0 .)
+lint_pages() {
+  (cd src/main/resources && eslint --config "$tools/eslint.config.js" --max-warnings 0 static/console swagger-ui)
 }
 
 # Prints the files that end in .sh or start with a shell's shebang, including new ones that Git does not ignore
@@ -95,7 +96,7 @@ fi
 
 check Prettier run_prettier --check
 check TypeScript check_console_types
-check ESLint lint_console
+check ESLint lint_pages
 check 'Ruff check' ruff check --quiet
 check 'Ruff format' ruff format --quiet --check
 check ShellCheck lint_shell_scripts

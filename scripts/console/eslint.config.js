@@ -39,4 +39,5 @@ export default [
       'prefer-const': ['error', { destructuring: 'all' }],
     },
   },
+  { files: ['swagger-ui/*'], languageOptions: { sourceType: 'script' } },
 ];

@@ -4,10 +4,9 @@ info:
   version: "20210201"
   summary: All 24 OCI Queue operations, for queues and messages.
   description: |
-    You can run the examples from top to bottom. Replace the queue, consumer group and work request OCIDs with your own.
-    To find a queue's OCID, call *ListQueues*, or pass the `opc-work-request-id` header from *CreateQueue* to
-    *GetWorkRequest* and look under `resources`. Run *GetMessages* twice, and replace `receipt-of-a-message` and
-    `receipt-of-another-message` with the receipts that it returns.
+    You can run the examples from top to bottom. Swagger UI replaces their OCIDs and receipts with those from earlier
+    responses, unless you type your own values. To find a queue's OCID yourself, call *ListQueues*, or pass the
+    `opc-work-request-id` header from *CreateQueue* to *GetWorkRequest* and look under `resources`.
 
     * **Keys** are checked only if the server has any configured. In that case, every request must be signed.
     * **Dead letters** can be received, updated and deleted by appending `-dlq` to the queue's OCID.
@@ -20,6 +19,15 @@ externalDocs:
   description: Oracle's Queue API reference
   url: https://docs.oracle.com/iaas/api/#/en/queue/20210201/
 
+x-placeholders:
+  ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa:
+    {operation: CreateQueue, header: opc-work-request-id, lookup: GetWorkRequest, pointer: /resources/0/identifier}
+  ocid1.queueconsumergroup.oc1.local.bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb:
+    {operation: CreateConsumerGroup, header: opc-work-request-id, lookup: GetWorkRequest, pointer: /resources/0/identifier}
+  ocid1.queueworkrequest.oc1.local.cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc:
+    {operation: CreateQueue, header: opc-work-request-id}
+  receipt-of-a-message: {operation: GetMessages, pointer: /messages/0/receipt}
+  receipt-of-another-message: {operation: GetMessages, pointer: /messages/1/receipt}
 security:
   - {}
   - signature: []
@@ -301,12 +309,12 @@ operations:
   PutMessages:
     examples:
       two:
-        summary: One with attributes and a channel, and one without
+        summary: Two in the same channel, one of them with attributes
         value:
           messages:
             - content: lunch
               metadata: {channelId: cards, customProperties: {team: exec-expenses, amount: '42'}}
-            - {content: server}
+            - {content: server, metadata: {channelId: cards}}
       refused-empty:
         summary: 'Refused: no messages'
         value: {messages: []}

@@ -17,6 +17,9 @@ public final class AdminRoutes {
 
     static final RequestMatcher CONSOLE_PAGES = pathPattern("/console/**");
 
+    /** The pages of the console and Swagger UI, both of which display messages. */
+    static final RequestMatcher PAGES = new OrRequestMatcher(CONSOLE_PAGES, pathPattern("/swagger-ui/**"));
+
     public static final RequestMatcher TEST_TOOLS = new OrRequestMatcher(
             pathPattern("/_polyqueue/{tool:accounts|clock|events|faults|report|requests|reset|snapshots|triggers}/**"),
             pathPattern("/_polyqueue/queues/*/{tool:idle|triggers}"));

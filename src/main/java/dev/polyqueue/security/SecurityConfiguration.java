@@ -42,7 +42,7 @@ import org.springframework.security.web.savedrequest.NullRequestCache;
 @EnableConfigurationProperties(ConsoleSettings.class)
 class SecurityConfiguration {
 
-    /** Allows only the console's own scripts and styles, whatever a displayed message contains. */
+    /** Allows only the server's own scripts and styles, whatever a displayed message contains. */
     private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
             + "connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
@@ -124,7 +124,7 @@ class SecurityConfiguration {
                 // Another site could otherwise load one of our style sheets, and use it as the referrer for any URL
                 .crossOriginResourcePolicy(resources -> resources.policy(CrossOriginResourcePolicy.SAME_ORIGIN))
                 .addHeaderWriter(new DelegatingRequestMatcherHeaderWriter(
-                        AdminRoutes.CONSOLE_PAGES, new ContentSecurityPolicyHeaderWriter(CONTENT_SECURITY_POLICY)))
+                        AdminRoutes.PAGES, new ContentSecurityPolicyHeaderWriter(CONTENT_SECURITY_POLICY)))
                 // HSTS would apply to every port of the host, which is often localhost
                 .httpStrictTransportSecurity(hsts -> hsts.disable())
                 .withObjectPostProcessor(new ObjectPostProcessor<HeaderWriterFilter>() {

@@ -6,6 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import org.springdoc.core.properties.SpringDocConfigProperties;
 import org.springdoc.core.properties.SwaggerUiConfigParameters;
 import org.springdoc.core.properties.SwaggerUiConfigProperties;
@@ -20,6 +21,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 
@@ -45,9 +47,7 @@ public class OpenApiConfiguration {
         return new RequiredComponentMarker();
     }
 
-    /**
-     * Makes Swagger UI show each tag's operations in the order in which their examples work. Unlisted ones come last.
-     */
+    /** Adds our extensions to Swagger UI. They put the operations in order, and carry values between them. */
     @Bean
     @ConditionalOnBooleanProperty(name = "springdoc.swagger-ui.enabled", matchIfMissing = true)
     SwaggerIndexPageTransformer swaggerInitializer(
@@ -55,23 +55,14 @@ public class OpenApiConfiguration {
             SwaggerUiOAuthProperties oauth,
             SwaggerWelcomeCommon welcome,
             ObjectMapperProvider json) {
-        String start = "SwaggerUIBundle({";
-        String sorter = """
-
-                operationsSorter: (first, second) => {
-                  const order = window.ui.specSelectors.specJson().get("%s")?.toJS() ?? [];
-                  const rank = (item) => {
-                    const index = order.indexOf(item.getIn(["operation", "operationId"]));
-                    return index < 0 ? order.length : index;
-                  };
-                  return rank(first) - rank(second);
-                },""".formatted(Supplement.OPERATION_ORDER);
         return new SwaggerIndexPageTransformer(ui, oauth, welcome, json) {
 
             @Override
             protected String defaultTransformations(SwaggerUiConfigParameters parameters, InputStream script)
                     throws IOException {
-                return super.defaultTransformations(parameters, script).replace(start, start + sorter);
+                return new ClassPathResource("swagger-ui/extensions.js").getContentAsString(StandardCharsets.UTF_8)
+                        + super.defaultTransformations(parameters, script)
+                                .replace("SwaggerUIBundle({", "startSwaggerUi({");
             }
         };
     }

@@ -13,10 +13,8 @@ final class AdminStory extends Story {
     /** Stays open, because a story has no end. */
     private static final Supplier<FunctionEndpoint> HANDLER = SingletonSupplier.of(FunctionEndpoint::new);
 
-    private final Caller caller;
-
     AdminStory(Caller caller) {
-        this.caller = caller;
+        super(caller);
     }
 
     @Override
@@ -110,9 +108,6 @@ final class AdminStory extends Story {
     }
 
     private static Operation find(ApiDocument document, String id) {
-        return Document.of(document).operations().stream()
-                .filter(operation -> operation.id().equals(id))
-                .findFirst()
-                .orElseThrow();
+        return Document.of(document).operation(id);
     }
 }

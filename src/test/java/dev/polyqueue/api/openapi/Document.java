@@ -69,6 +69,18 @@ public final class Document {
         return operations;
     }
 
+    Operation operation(String id) {
+        return operations().stream()
+                .filter(operation -> operation.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The source of each placeholder's value, by placeholder. */
+    JsonNode placeholders() {
+        return root.path("x-placeholders");
+    }
+
     private static int rank(List<String> order, String name) {
         return order.contains(name) ? order.indexOf(name) : order.size();
     }

@@ -64,7 +64,7 @@ class ExamplesIT {
         assertThat(succeeded).hasSameSizeAs(document.operations());
     }
 
-    /** What a user does who only presses "Execute" and copies handles: Swagger UI preselects the first example. */
+    /** What a user does who only presses "Execute": Swagger UI preselects the first example. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
@@ -88,6 +88,10 @@ class ExamplesIT {
                 }
             }
         }
+
+        assertThat(Document.of(name).placeholders().propertyNames())
+                .as("placeholders without a value")
+                .noneMatch(placeholder -> story.fill(placeholder).equals(placeholder));
     }
 
     /** Sends the example with its placeholders, as a user who has not replaced them would. */

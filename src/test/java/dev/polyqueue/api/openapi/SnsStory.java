@@ -10,17 +10,15 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Provides the ARNs of subscriptions, and the token of a confirmation. */
+/** Provides the token of a confirmation. */
 final class SnsStory extends Story {
 
     private static final String TOPIC = "arn:aws:sns:us-east-1:000000000000:order-events";
     private static final String OTHER_ACCOUNT = "111122223333";
     private static final int WAIT_SECONDS = 20;
 
-    private final Caller caller;
-
     SnsStory(Caller caller) {
-        this.caller = caller;
+        super(caller);
     }
 
     /** The queue of another account has to confirm its subscription. */
@@ -48,18 +46,5 @@ final class SnsStory extends Story {
     private void learnFrom(Message message) {
         JsonNode confirmation = JsonMapper.shared().readTree(message.body());
         know("token-of-a-confirmation", confirmation.get("Token").stringValue());
-    }
-
-    @Override
-    void learnFrom(Operation operation, Operation.Example example, Answer answer) {
-        if (operation.id().equals("Subscribe")) {
-            know("arn-of-a-subscription", subscriptionArn(operation, answer));
-        } else if (operation.id().equals("ConfirmSubscription")) {
-            know("arn-of-a-confirmed-subscription", subscriptionArn(operation, answer));
-        }
-    }
-
-    private static String subscriptionArn(Operation operation, Answer answer) {
-        return answer.value(operation).findValue("SubscriptionArn").stringValue();
     }
 }

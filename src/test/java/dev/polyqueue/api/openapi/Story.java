@@ -2,29 +2,62 @@ package dev.polyqueue.api.openapi;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
-/** Replaces placeholders in the examples of a document with values from earlier responses, such as receipt handles. */
-abstract class Story {
+/**
+ * Replaces placeholders in the examples of a document with values from earlier responses, such as receipt handles. Like
+ * Swagger UI, it follows the document's {@code x-placeholders}. Subclasses add what a user has to do by hand.
+ */
+class Story {
+
+    final Caller caller;
 
     private final Map<String, String> known = new LinkedHashMap<>();
 
+    Story(Caller caller) {
+        this.caller = caller;
+    }
+
     static Story of(ApiDocument document, Caller caller) {
         return switch (document) {
-            case SQS -> new SqsStory();
+            case SQS, OCI_QUEUE, MNS, MNS_MANAGEMENT -> new Story(caller);
             case SNS -> new SnsStory(caller);
             case LAMBDA -> new LambdaStory(caller);
-            case OCI_QUEUE -> new OciStory(caller);
-            case MNS, MNS_MANAGEMENT -> new MnsStory();
             case MNS_JSON -> new MnsJsonStory(caller);
             case CONSOLE, TEST_TOOLS, SERVER -> new AdminStory(caller);
         };
     }
 
     /** Called before the examples of an operation are sent. */
-    abstract void prepare(Operation operation);
+    void prepare(Operation operation) {}
 
     /** Called with the response to every example that the server must accept. */
-    abstract void learnFrom(Operation operation, Operation.Example example, Answer answer);
+    void learnFrom(Operation operation, Operation.Example example, Answer answer) {
+        operation.document().placeholders().forEachEntry((placeholder, source) -> {
+            if (source.get("operation").stringValue().equals(operation.id())) {
+                String value = valueOf(source, operation, answer);
+                if (!value.isEmpty()) {
+                    know(placeholder, value);
+                }
+            }
+        });
+    }
+
+    private String valueOf(JsonNode source, Operation operation, Answer answer) {
+        String pointer = source.path("pointer").asString("");
+        if (!source.has("header")) {
+            return answer.value(operation).at(pointer).asString("");
+        }
+        String header = answer.header(source.get("header").stringValue());
+        if (!source.has("lookup")) {
+            return header;
+        }
+        Operation lookup = operation.document().operation(source.get("lookup").stringValue());
+        return caller.send(lookup, lookup.examples().get(0), parameter -> header)
+                .json()
+                .at(pointer)
+                .asString("");
+    }
 
     final void know(String madeUp, String real) {
         known.putIfAbsent(madeUp, real);

@@ -3,7 +3,6 @@ package dev.polyqueue.api.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.MnsSettings;
-import dev.polyqueue.api.mns.conformance.Http;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Browser;
 import dev.polyqueue.testing.Slow;
@@ -11,16 +10,15 @@ import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.By;
@@ -32,33 +30,20 @@ import org.openqa.selenium.support.ui.Select;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Uses Swagger UI in a browser as a person would: selects a document, creates a queue and sends a message with "Try it out".
- */
+/** Uses Swagger UI in a browser as a person would: selects a document, and presses "Execute" from top to bottom. */
 @Order(1)
 @Slow
 class SwaggerUiBrowserIT {
 
-    private static final Pattern QUEUE_OCID = Pattern.compile("ocid1\\.queue\\.oc1\\.[a-z0-9-]+\\.[a-z2-7]{60}");
-
-    private static final Pattern HANDLE = Pattern.compile("(?<=<ReceiptHandle>)[^<]+");
+    /** These succeed even if all their entries fail. Each example has one valid entry and one invalid entry. */
+    private static final Map<String, String> BATCH_RESULTS = Map.of(
+            "ChangeMessageVisibilityBatch", "\"Successful\":[{\"Id\":\"first\"}]",
+            "DeleteMessageBatch", "\"Successful\":[{\"Id\":\"first\"}]",
+            "UpdateMessages", "\"clientFailures\":1",
+            "DeleteMessages", "\"clientFailures\":1");
 
     private static TestServer server;
     private static Browser browser;
-
-    /**
-     * One operation to execute.
-     *
-     * @param status the expected status
-     * @param learnt a parameter of later steps that is taken from the response, or empty
-     * @param value the pattern of its value in the response
-     */
-    record Step(String tag, String operation, int status, String learnt, Pattern value) {
-
-        Step(String tag, String operation, int status) {
-            this(tag, operation, status, "", Pattern.compile(""));
-        }
-    }
 
     /** The documents that the server offers. */
     static Stream<ApiDocument> documents() throws IOException {
@@ -72,37 +57,32 @@ class SwaggerUiBrowserIT {
         }
     }
 
-    /** How to send a message, or another operation if the document cannot send any. */
-    private static List<Step> steps(ApiDocument document) {
+    /** The queue and message operations of the three services, and a sample of the other documents. */
+    private static List<Operation> steps(ApiDocument document) {
         return switch (document) {
-            case SQS ->
-                List.of(
-                        new Step("Queues", "CreateQueue", 200),
-                        new Step("Queues", "SetQueueAttributes", 200),
-                        new Step("Messages", "SendMessage", 200));
-            case SNS -> List.of(new Step("Topics", "CreateTopic", 200), new Step("Messages", "Publish", 200));
-            case LAMBDA -> List.of(new Step("Event_source_mappings", "ListEventSourceMappings", 200));
-            case OCI_QUEUE ->
-                List.of(
-                        new Step("Queues", "CreateQueue", 202),
-                        new Step("Queues", "ListQueues", 200, "queueId", QUEUE_OCID),
-                        new Step("Messages", "PutMessages", 200));
-            case MNS ->
-                List.of(
-                        new Step("Queues", "CreateQueue", 201),
-                        new Step("Queues", "SetQueueAttributes", 204),
-                        new Step("Messages", "SendMessage", 201),
-                        new Step("Messages", "BatchSendMessage", 201),
-                        new Step("Messages", "BatchReceiveMessage", 200, "ReceiptHandle", HANDLE),
-                        new Step("Messages", "DeleteMessage", 204));
-            case MNS_JSON -> List.of(new Step("Topics", "PublishMessage", 201));
-            case MNS_MANAGEMENT ->
-                List.of(new Step("Queues", "CreateQueue", 200), new Step("Queues", "SetQueueAttributes", 200));
-            case CONSOLE -> List.of(new Step("Queues", "addQueue", 201), new Step("Queues", "listQueues", 200));
-            case TEST_TOOLS ->
-                List.of(new Step("Clock", "advanceClock", 200), new Step("Accounts", "keepSnapshot", 201));
-            case SERVER -> List.of(new Step("LocalStack", "localStackHealth", 200));
+            case SQS, OCI_QUEUE, MNS ->
+                operations(document, "Queues", "Messages", "GetWorkRequest", "CreateConsumerGroup", "GetConsumerGroup");
+            case MNS_JSON -> operations(document, "SendMessage", "ReceiveMessage", "ChangeMessageVisibility");
+            case SNS -> operations(document, "CreateTopic", "Subscribe", "GetSubscriptionAttributes", "Publish");
+            case LAMBDA -> operations(document, "ListEventSourceMappings");
+            case MNS_MANAGEMENT -> operations(document, "CreateQueue", "SetQueueAttributes");
+            case CONSOLE -> operations(document, "addQueue", "listQueues");
+            case TEST_TOOLS -> operations(document, "advanceClock", "keepSnapshot");
+            case SERVER -> operations(document, "localStackHealth");
         };
+    }
+
+    private static List<Operation> operations(ApiDocument document, String... tagsOrIds) {
+        List<String> wanted = List.of(tagsOrIds);
+        List<Operation> found = Document.of(document).operations().stream()
+                .filter(operation -> wanted.contains(tag(operation)) || wanted.contains(operation.id()))
+                .toList();
+        assertThat(found).isNotEmpty();
+        return found;
+    }
+
+    private static String tag(Operation operation) {
+        return operation.node().at("/tags/0").stringValue();
     }
 
     @BeforeAll
@@ -111,11 +91,11 @@ class SwaggerUiBrowserIT {
         server = TestServer.start(); // not shared: other tests may use the same queue names
         // However slow the browser is, a message must not become visible again before it is deleted.
         server.bean(ClockRegistry.class).freeze(server.bean(MnsSettings.class).account());
-        new Http(server.url()).put("/topics/events", "").is(201); // the JSON API cannot create it
     }
 
     @BeforeEach
     void openThePage() {
+        browser.leave();
         browser.driver().get(server.url() + OpenApiConfiguration.PAGE);
     }
 
@@ -131,21 +111,20 @@ class SwaggerUiBrowserIT {
 
     @ParameterizedTest
     @MethodSource("documents")
-    void messagesCanBeSentWithSwaggerUi(ApiDocument document) throws IOException {
+    void theExamplesWorkFromTheTopWithoutCopying(ApiDocument document) throws IOException {
         pick(document);
+        assertShowsOperationsInOrder(document);
         assertShowsLink(browser.driver(), Document.of(document).root());
-        Map<String, String> known = new HashMap<>();
-        for (Step step : steps(document)) {
-            WebElement operation = open(step);
-            assertShowsLink(operation, definition(document, step));
-            fill(operation, known);
-            click(operation, "button.execute");
-            assertThat(status(operation))
-                    .as("%s of %s", step.operation(), document)
-                    .isEqualTo(step.status());
-            if (!step.learnt().isEmpty()) {
-                known.put(step.learnt(), find(operation, step.value()));
+        for (Operation step : steps(document)) {
+            if (document == ApiDocument.MNS_JSON) { // this API cannot create queues
+                Story.of(document, new Caller(server.url())).prepare(step);
             }
+            WebElement operation = open(step);
+            assertShowsLink(operation, step.node());
+            assertThat(execute(operation))
+                    .as("%s of %s", step, document)
+                    .startsWith("20")
+                    .contains(BATCH_RESULTS.getOrDefault(step.id(), ""));
             toggle(operation); // Swagger UI renders all open operations again after each change
         }
 
@@ -157,11 +136,7 @@ class SwaggerUiBrowserIT {
     }
 
     /** {@code ExamplesIT} runs the examples in this order. */
-    @ParameterizedTest
-    @MethodSource("documents")
-    void operationsAreShownInTheOrderInWhichTheirExamplesWork(ApiDocument document) throws IOException {
-        pick(document);
-
+    private static void assertShowsOperationsInOrder(ApiDocument document) {
         Object shown = browser.driver()
                 .executeScript(
                         "return [...document.querySelectorAll('.opblock')].map(block => block.id.split('-').pop())");
@@ -172,12 +147,33 @@ class SwaggerUiBrowserIT {
                         .toList());
     }
 
-    private static JsonNode definition(ApiDocument document, Step step) {
-        return Document.of(document).operations().stream()
-                .filter(operation -> operation.id().equals(step.operation()))
-                .findFirst()
-                .orElseThrow()
-                .node();
+    @Test
+    void aTypedValueWinsOverOneThatIsCarriedOver() throws IOException {
+        List<Operation> steps = operations(ApiDocument.OCI_QUEUE, "CreateQueue", "GetQueue");
+        pick(ApiDocument.OCI_QUEUE);
+        browser.picture("swagger-top");
+        WebElement create = open(steps.get(0));
+        execute(create);
+        toggle(create);
+
+        browser.driver().navigate().refresh();
+        WebElement get = open(steps.get(1));
+        assertThat(execute(get)).startsWith("200");
+        String note = get.findElement(By.className("placeholders")).getText();
+        assertThat(note).contains("CreateQueue");
+        assertThat(get.findElement(By.className("request-url")).getText())
+                .endsWith(get.findElement(By.cssSelector(".placeholders code:last-of-type"))
+                        .getText());
+        browser.show(get.findElement(By.className("placeholders")));
+        browser.picture("swagger-carried");
+
+        String typed = "ocid1.queue.oc1.local." + "z".repeat(60);
+        click(get, "button.btn-clear");
+        type(get, "queueId", typed);
+        assertThat(execute(get)).startsWith("404");
+        assertThat(get.findElement(By.className("request-url")).getText()).endsWith(typed);
+        assertThat(get.findElements(By.className("placeholders"))).isEmpty();
+        assertThat(browser.complaints()).singleElement().asString().contains("404");
     }
 
     /** Asserts that the link to the vendor's reference is shown, if the document or operation has one. */
@@ -205,12 +201,12 @@ class SwaggerUiBrowserIT {
                 .until(ExpectedConditions.textToBePresentInElementLocated(By.cssSelector(".info .title"), title));
     }
 
-    private static WebElement open(Step step) {
-        By operation = By.id("operations-" + step.tag().replace(' ', '_') + "-" + step.operation());
+    private static WebElement open(Operation step) {
+        By operation = By.id("operations-" + tag(step).replace(' ', '_') + "-" + step.id());
         browser.await().until(ExpectedConditions.presenceOfElementLocated(operation));
         WebElement block = browser.driver().findElement(operation);
         toggle(block);
-        browser.await().until(driver -> block.findElement(By.cssSelector("button.execute")));
+        content(block, "button.execute");
         return block;
     }
 
@@ -223,33 +219,24 @@ class SwaggerUiBrowserIT {
         browser.driver().executeScript("arguments[0].querySelector(arguments[1]).click()", operation, button);
     }
 
-    private static void fill(WebElement operation, Map<String, String> known) {
-        known.forEach((name, value) -> {
-            By input = By.cssSelector("tr[data-param-name='" + name + "'] input");
-            for (WebElement field : operation.findElements(input)) {
-                field.sendKeys(Keys.chord(Keys.CONTROL, "a"));
-                browser.driver().executeCdpCommand("Input.insertText", Map.of("text", value)); // pasted, not typed
-                browser.driver().executeScript("arguments[0].blur()", field); // else it is taken only after a delay
-            }
-        });
+    private static void type(WebElement operation, String parameter, String value) {
+        WebElement field = operation.findElement(By.cssSelector("tr[data-param-name='" + parameter + "'] input"));
+        field.sendKeys(Keys.chord(Keys.CONTROL, "a"));
+        browser.driver().executeCdpCommand("Input.insertText", Map.of("text", value)); // faster than key by key
+        browser.driver().executeScript("arguments[0].blur()", field); // else it is taken only after a delay
     }
 
-    private static int status(WebElement operation) {
-        By status = By.cssSelector(".live-responses-table tr.response .response-col_status");
-        return browser.await()
-                .until(driver -> operation.findElements(status).stream()
-                        .map(WebElement::getText)
-                        .map(text -> text.replaceAll("\\D.*", ""))
-                        .filter(text -> !text.isEmpty())
-                        .map(Integer::valueOf)
-                        .findFirst()
-                        .orElse(null));
+    /** Returns the status, body and headers that the page shows, without white space. */
+    private static String execute(WebElement operation) {
+        click(operation, "button.execute");
+        return content(operation, ".live-responses-table tr.response").replaceAll("\\s", "");
     }
 
-    private static String find(WebElement operation, Pattern value) {
-        Matcher found = value.matcher(
-                operation.findElement(By.cssSelector(".live-responses-table")).getText());
-        assertThat(found.find()).as("%s in the answer", value).isTrue();
-        return found.group();
+    /** Waits for a part of an operation, and returns its text. */
+    private static String content(WebElement operation, String part) {
+        String script = "return arguments[0].querySelector(arguments[1])?.textContent";
+        return (String) browser.await()
+                .pollingEvery(Duration.ofMillis(25))
+                .until(driver -> browser.driver().executeScript(script, operation, part));
     }
 }

@@ -33,6 +33,14 @@ class SwaggerUiIT {
     }
 
     @Test
+    void swaggerUiMayOnlyRunTheServersScriptsAndCallTheServer() throws Exception {
+        assertThat(get("/swagger-ui.html").headers().firstValue("Content-Security-Policy"))
+                .hasValueSatisfying(policy -> assertThat(policy)
+                        .contains("default-src 'none';", "script-src 'self';", "connect-src 'self';")
+                        .doesNotContain("unsafe"));
+    }
+
+    @Test
     void swaggerUiOffersAllDocumentsWithoutAnExternalValidator() throws Exception {
         JsonNode settings =
                 JsonMapper.shared().readTree(get("/v3/api-docs/swagger-config").body());

@@ -1,0 +1,128 @@
+/* global SwaggerUIBundle */
+/* exported startSwaggerUi */
+
+// Makes a document's examples work from top to bottom. CONTRIBUTING.md describes the extensions that this file reads.
+
+const LOOKUP_TIMEOUT_MILLIS = 5000;
+
+/** Starts Swagger UI with Springdoc's configuration and our extensions. */
+function startSwaggerUi({ plugins, requestInterceptor = (request) => request, ...configuration }) {
+  return SwaggerUIBundle({
+    ...configuration,
+    plugins: [...plugins, placeholderPlugin],
+    operationsSorter: (first, second) => rank(first) - rank(second),
+    requestInterceptor: (request) => requestInterceptor(replacePlaceholders(request)),
+  });
+}
+
+/** Returns a top-level field of the document that is shown. */
+function field(name) {
+  return window.ui?.specSelectors.specJson().get(name)?.toJS();
+}
+
+/** An operation's position in its tag. Unlisted operations come last. */
+function rank(item) {
+  const order = field('x-operation-order') ?? [];
+  const index = order.indexOf(item.getIn(['operation', 'operationId']));
+  return index < 0 ? order.length : index;
+}
+
+/** The document's placeholders, each with its source and latest value. Values survive a reload, as queues do. */
+function placeholders() {
+  return Object.entries(field('x-placeholders') ?? {}).map(([name, source]) => ({
+    ...source,
+    name,
+    value: sessionStorage.getItem(name),
+  }));
+}
+
+/** Only placeholders are replaced, and only in the outgoing request, so whatever the user has typed stays. */
+function replacePlaceholders(request) {
+  for (const { name, value } of placeholders().filter((each) => each.value)) {
+    request.url = request.url.replaceAll(name, encodeURIComponent(value));
+    if (typeof request.body === 'string') {
+      request.body = request.body.replaceAll(name, () => value);
+    }
+  }
+  return request;
+}
+
+/** Reads the values of placeholders from responses, and shows them above the "Execute" button. */
+function placeholderPlugin() {
+  return {
+    components: { Logo: () => null }, // its inline style sheet violates the content security policy
+    wrapComponents: {
+      execute: (Execute, system) => (props) => {
+        const { createElement, Fragment } = system.React;
+        return createElement(Fragment, null, notes(system, props), createElement(Execute, props));
+      },
+    },
+    statePlugins: {
+      spec: {
+        wrapActions: {
+          // The response is shown last, so the next operation can rely on its values
+          setResponse: (show, system) => async (path, method, response) => {
+            const id = system.specSelectors.specJson().getIn(['paths', path, method, 'operationId']);
+            const provided = placeholders().filter(({ operation }) => response.ok && operation === id);
+            await Promise.allSettled(provided.map((placeholder) => remember(placeholder, response)));
+            show(path, method, response);
+          },
+        },
+      },
+    },
+  };
+}
+
+/** Keeps the previous value if the response has none, as when a receive returns no messages. */
+async function remember({ name, header, lookup, pointer }, response) {
+  const value = lookup
+    ? valueAt(pointer, await lookUp(lookup, response.headers[header]))
+    : header
+      ? response.headers[header]
+      : valueAt(pointer, response.text);
+  if (value) {
+    sessionStorage.setItem(name, value);
+  }
+}
+
+/** Calls a GET operation that has one path parameter, and returns the response's body. */
+async function lookUp(operationId, parameter) {
+  const [path] = Object.entries(field('paths')).find(([, item]) => item.get?.operationId === operationId);
+  const documentUrl = new URL(window.ui.specSelectors.url(), location.href);
+  const server = new URL(field('servers')[0].url, documentUrl).href.replace(/\/$/, '');
+  const response = await fetch(server + path.replace(/{.*}/, encodeURIComponent(parameter)), {
+    signal: AbortSignal.timeout(LOOKUP_TIMEOUT_MILLIS),
+  });
+  return response.text();
+}
+
+/** Evaluates a JSON Pointer. In XML, it starts inside the root element, and a number selects a repeated element. */
+function valueAt(pointer, body) {
+  const steps = pointer.split('/').slice(1);
+  if (!body.startsWith('<')) {
+    return steps.reduce((value, step) => value?.[step], JSON.parse(body));
+  }
+  const selector = steps.map((step) => (/^\d+$/.test(step) ? `:nth-of-type(${Number(step) + 1})` : ` > ${step}`));
+  return new DOMParser().parseFromString(body, 'text/xml').querySelector(`:root${selector.join('')}`)?.textContent;
+}
+
+/** Says what will be sent in place of each placeholder in an operation's form. */
+function notes({ React: { createElement }, specSelectors, oas3Selectors }, { path, method }) {
+  const form = JSON.stringify([
+    specSelectors.parameterValues([path, method]),
+    oas3Selectors.requestBodyValue(path, method),
+  ]);
+  const code = (text) => createElement('code', { style: { overflowWrap: 'anywhere' } }, text);
+  return placeholders()
+    .filter(({ name }) => form.includes(name))
+    .map(({ name, operation, value }) =>
+      createElement(
+        'p',
+        { key: name, className: 'placeholders' },
+        code(name),
+        value ? ' will be replaced with ' : ` is a placeholder. Run ${operation} first, or type your own value.`,
+        value && code(value),
+        value && ` from ${operation}.`,
+      ),
+    );
+}
