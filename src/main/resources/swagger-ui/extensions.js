@@ -52,9 +52,9 @@ function placeholderPlugin() {
   return {
     components: { Logo: () => null }, // its inline style sheet violates the content security policy
     wrapComponents: {
-      execute: (Execute, system) => (props) => {
+      parameters: (Parameters, system) => (props) => {
         const { createElement, Fragment } = system.React;
-        return createElement(Fragment, null, notes(system, props), createElement(Execute, props));
+        return createElement(Fragment, null, createElement(Parameters, props), notes(system, props.pathMethod));
       },
     },
     statePlugins: {
@@ -107,7 +107,7 @@ function valueAt(pointer, body) {
 }
 
 /** Says what will be sent in place of each placeholder in an operation's form. */
-function notes({ React: { createElement }, specSelectors, oas3Selectors }, { path, method }) {
+function notes({ React: { createElement }, specSelectors, oas3Selectors }, [path, method]) {
   const form = JSON.stringify([
     specSelectors.parameterValues([path, method]),
     oas3Selectors.requestBodyValue(path, method),
@@ -118,7 +118,7 @@ function notes({ React: { createElement }, specSelectors, oas3Selectors }, { pat
     .map(({ name, operation, value }) =>
       createElement(
         'p',
-        { key: name, className: 'placeholders' },
+        { key: name, className: 'placeholders', style: { margin: '8px 20px' } },
         code(name),
         value ? ' will be replaced with ' : ` is a placeholder. Run ${operation} first, or type your own value.`,
         value && code(value),
