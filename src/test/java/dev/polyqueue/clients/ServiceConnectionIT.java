@@ -35,6 +35,9 @@ class ServiceConnectionIT {
         PolyqueueContainer container = mock();
         when(container.getDockerImageName()).thenReturn("polyqueue");
         when(container.sqsEndpoint()).thenReturn(URI.create(TestServer.shared().url()));
+        when(container.region()).thenReturn("us-east-1");
+        when(container.accessKeyId()).thenReturn("any");
+        when(container.secretAccessKey()).thenReturn("any");
         return container;
     }
 

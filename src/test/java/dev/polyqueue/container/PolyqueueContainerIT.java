@@ -3,6 +3,13 @@ package dev.polyqueue.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.aliyun.mns.client.CloudQueue;
+import com.aliyun.mns.client.MNSClient;
+import com.aliyun.mns.common.auth.SignVersion;
+import com.oracle.bmc.auth.ConfigFileAuthenticationDetailsProvider;
+import com.oracle.bmc.queue.QueueClient;
+import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testcontainers.PolyqueueContainer;
 import dev.polyqueue.testing.Slow;
 import java.io.IOException;
@@ -10,7 +17,15 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** Uses {@link PolyqueueContainer} as other projects would. */
 @Image.Needed
@@ -22,6 +37,77 @@ class PolyqueueContainerIT {
         try (PolyqueueContainer polyqueue = new PolyqueueContainer()) {
             polyqueue.start();
             FirstMessages.exchange(polyqueue.sqsEndpoint(), polyqueue.ociEndpoint(), polyqueue.mnsEndpoint());
+        }
+    }
+
+    @Test
+    void theContainerGivesEachSdkItsCredentialsAndTheDeclaredQueues() throws Exception {
+        Path ociConfig;
+        try (PolyqueueContainer polyqueue = new PolyqueueContainer()
+                .withQueues("container-queues.yaml")
+                .withQueues("examples/node-oci-consumer-groups/queues.yaml")) {
+            polyqueue.start();
+            ociConfig = polyqueue.ociConfigFile();
+
+            useSqs(polyqueue);
+            useOci(polyqueue);
+            useMns(polyqueue);
+        }
+        assertThat(ociConfig.getParent()).doesNotExist();
+    }
+
+    private static void useSqs(PolyqueueContainer polyqueue) {
+        try (SqsClient sqs = SqsClient.builder()
+                .endpointOverride(polyqueue.sqsEndpoint())
+                .region(Region.of(polyqueue.region()))
+                .credentialsProvider(
+                        () -> AwsBasicCredentials.create(polyqueue.accessKeyId(), polyqueue.secretAccessKey()))
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .build()) {
+            assertThat(sqs.listQueues().queueUrls()).containsExactly(polyqueue.queueUrl("parcels"));
+        }
+    }
+
+    private static void useOci(PolyqueueContainer polyqueue) throws Exception {
+        var credentials = new ConfigFileAuthenticationDetailsProvider(
+                polyqueue.ociConfigFile().toString(), "DEFAULT");
+        assertThat(credentials.getTenantId()).isEqualTo(polyqueue.tenancyId());
+        try (QueueClient oci = QueueClient.builder()
+                .endpoint(polyqueue.ociEndpoint().toString())
+                .build(credentials)) {
+            TestQueue orders = new TestQueue(oci, polyqueue.queueId("orders"));
+            orders.putWith(Map.of("amount", "10"), "small");
+            orders.putWith(Map.of("amount", "5000"), "large");
+
+            // This version of the SDK has no consumer groups
+            String review = "/20210201/queues/%s/messages?limit=10&consumerGroupId=%s"
+                    .formatted(orders.id(), polyqueue.consumerGroupId("orders", "review"));
+            assertThat(get(polyqueue.ociEndpoint().resolve(review)))
+                    .contains("large")
+                    .doesNotContain("small");
+        }
+    }
+
+    private static void useMns(PolyqueueContainer polyqueue) throws Exception {
+        MNSClient mns = Mns.client(
+                polyqueue.mnsEndpoint().toString(),
+                SignVersion.V4,
+                polyqueue.accessKeyId(),
+                polyqueue.secretAccessKey());
+        try {
+            CloudQueue mails = mns.getQueueRef("mails");
+            mails.putMessage(new com.aliyun.mns.model.Message("Hello"));
+            assertThat(mails.popMessage().getMessageBody()).isEqualTo("Hello");
+        } finally {
+            mns.close();
+        }
+    }
+
+    @Test
+    void aMistakeInAQueueFileIsQuoted(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("typo.yaml"), "sqs: {queues: [{nane: orders}]}");
+        try (PolyqueueContainer polyqueue = new PolyqueueContainer().withQueues(file.toString())) {
+            assertThatThrownBy(polyqueue::start).hasMessageContainingAll("Cannot start.", "typo.yaml", "nane");
         }
     }
 
@@ -38,8 +124,11 @@ class PolyqueueContainerIT {
     }
 
     private static String created(URI endpoint) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(endpoint.resolve("/?Action=CreateQueue&QueueName=settings"))
-                .build();
+        return get(endpoint.resolve("/?Action=CreateQueue&QueueName=settings"));
+    }
+
+    private static String get(URI url) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(url).build();
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
     }
 }

@@ -69,6 +69,17 @@ public final class Polyqueue {
         return new Polyqueue(server, new TestTools(server, null).post("accounts", declaring(queues)), resetTimeout);
     }
 
+    /**
+     * Returns the default account of a server that you have started, and changes nothing in it. All credentials that do
+     * not name an account select this one.
+     *
+     * @param server the server's URL, as for {@link #createAccount(URI)}
+     */
+    public static Polyqueue defaultAccount(URI server) {
+        JsonObject details = new TestTools(server, null).get("accounts/" + DEFAULT_ACCOUNTS, Map.of());
+        return new Polyqueue(server, details, TestSettings.resetTimeout());
+    }
+
     /** Returns the default accounts, reset so that nothing remains from earlier tests. */
     static Polyqueue defaultAccounts(URI server, String queues, String resetTimeout) {
         JsonObject details =
@@ -456,7 +467,8 @@ public final class Polyqueue {
         }
     }
 
-    synchronized void deleteOciConfig() {
+    /** Deletes the {@link #ociConfigFile} and its key, if they were written, and keeps the account. */
+    public synchronized void deleteOciConfig() {
         if (ociConfig != null) {
             ociConfig.delete();
             ociConfig = null;

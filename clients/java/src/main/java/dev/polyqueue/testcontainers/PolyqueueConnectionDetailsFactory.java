@@ -31,18 +31,17 @@ final class PolyqueueConnectionDetailsFactory
 
         @Override
         public String getRegion() {
-            return "us-east-1";
+            return getContainer().region();
         }
 
-        /** A twelve-digit access key is also the account ID. */
         @Override
         public String getAccessKey() {
-            return "000000000000";
+            return getContainer().accessKeyId();
         }
 
         @Override
         public String getSecretKey() {
-            return "secret";
+            return getContainer().secretAccessKey();
         }
     }
 }

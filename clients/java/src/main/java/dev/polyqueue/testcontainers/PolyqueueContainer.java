@@ -1,21 +1,32 @@
 package dev.polyqueue.testcontainers;
 
+import dev.polyqueue.junit.Polyqueue;
+import dev.polyqueue.testcontainers.ReadinessWaitStrategy.ExitedException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.ContainerState;
 import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.MountableFile;
 
 /**
- * Runs Polyqueue and its bundled PostgreSQL in a container. The server is ready when {@link #start} returns. Point your
- * clients at its endpoint, with any credentials:
+ * Runs Polyqueue and its bundled PostgreSQL in a container. The server is ready when {@link #start} returns:
  *
  * <pre>{@code
- * try (PolyqueueContainer polyqueue = new PolyqueueContainer()) {
+ * try (PolyqueueContainer polyqueue = new PolyqueueContainer().withQueues("queues.yaml")) {
  *     polyqueue.start();
  *     SqsClient sqs = SqsClient.builder().endpointOverride(polyqueue.sqsEndpoint())...
+ *     sqs.sendMessage(message -> message.queueUrl(polyqueue.queueUrl("orders")).messageBody("Hello"));
  * }
  * }</pre>
+ *
+ * <p>The methods that return endpoints, credentials and queue addresses describe the default account, and throw
+ * {@link IllegalStateException} unless the container is running. For checks, faults and the clock, pass an endpoint to
+ * {@link Polyqueue#defaultAccount} or {@link Polyqueue#createAccount(URI)}.
  *
  * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")}. All data is
  * lost when the container is stopped.
@@ -24,8 +35,12 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
 
     private static final DockerImageName IMAGE = DockerImageName.parse("polyqueue");
     private static final int PORT = 9324;
-    private static final String READINESS = "/actuator/health/readiness";
     private static final Duration MAX_START = Duration.ofMinutes(3);
+    private static final String QUEUES = "POLYQUEUE_QUEUES";
+    private static final int READABLE_BY_ALL = 0644;
+
+    private int queueFiles;
+    private @Nullable Polyqueue account;
 
     /** Uses the {@code polyqueue} image, built from this project's Dockerfile. */
     public PolyqueueContainer() {
@@ -37,38 +52,137 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
         super(image);
         withExposedPorts(PORT);
         withEnv("POLYQUEUE_AWS_LENIENT", "false"); // the image turns it on, but a test should fail where AWS would
-        waitingFor(Wait.forHttp(READINESS).forPort(PORT).forStatusCode(200).withStartupTimeout(MAX_START));
+        withEnv("POLYQUEUE_TEST_TOOLS", "true");
+        waitingFor(new ReadinessWaitStrategy().withStartupTimeout(MAX_START));
+    }
+
+    /**
+     * Adds a queue file, whose queues the server creates as it starts.
+     *
+     * @param name a class path resource or a file path
+     * @throws IllegalArgumentException if there is no such file
+     */
+    public PolyqueueContainer withQueues(String name) {
+        String path = name.replaceFirst("^classpath:", "");
+        // The name tells the server the file's format, and appears in its error messages
+        String copy = "/opt/queues/" + ++queueFiles + "/" + Path.of(path).getFileName();
+        String earlier = getEnvMap().get(QUEUES);
+        return withCopyFileToContainer(find(path), copy).withEnv(QUEUES, earlier == null ? copy : earlier + "," + copy);
+    }
+
+    private static MountableFile find(String name) {
+        try {
+            return MountableFile.forClasspathResource(name, READABLE_BY_ALL);
+        } catch (IllegalArgumentException notOnTheClassPath) {
+            Path file = Path.of(name).toAbsolutePath();
+            if (!Files.isRegularFile(file)) {
+                throw new IllegalArgumentException(
+                        "The queue file " + name + " is neither on the class path nor at " + file);
+            }
+            return MountableFile.forHostPath(file, READABLE_BY_ALL);
+        }
+    }
+
+    /** @throws ContainerLaunchException if the server refuses a setting or a queue file, with its explanation */
+    @Override
+    public void start() {
+        try {
+            super.start();
+        } catch (ContainerLaunchException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof ExitedException) {
+                    throw new ContainerLaunchException(cause.getMessage(), e);
+                }
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void stop() {
+        try {
+            super.stop();
+        } finally {
+            forgetAccount();
+        }
     }
 
     /**
      * The {@code endpointOverride} for Amazon's SQS, SNS and STS clients, without a trailing slash. Queue URLs start
      * with it.
-     *
-     * @throws IllegalStateException if the container has not been started
      */
     public URI sqsEndpoint() {
-        return endpoint();
+        return endpointOf(this);
     }
 
-    /**
-     * The {@code endpoint} for Oracle's clients, for both queue management and messages.
-     *
-     * @throws IllegalStateException if the container has not been started
-     */
+    /** The {@code endpoint} for Oracle's clients, for both queue management and messages. */
     public URI ociEndpoint() {
-        return endpoint();
+        return endpointOf(this);
+    }
+
+    /** The {@code accountEndpoint} for Alibaba's clients. */
+    public URI mnsEndpoint() {
+        return endpointOf(this);
+    }
+
+    static URI endpointOf(ContainerState container) {
+        return URI.create("http://" + container.getHost() + ":" + container.getMappedPort(PORT));
+    }
+
+    /** The region of the declared SQS queues. SQS and SNS clients must use it, and MNS clients can. */
+    public String region() {
+        return account().region();
+    }
+
+    /** The access key for Amazon's and Alibaba's clients. */
+    public String accessKeyId() {
+        return account().accessKeyId();
+    }
+
+    /** The secret that goes with {@link #accessKeyId}. */
+    public String secretAccessKey() {
+        return account().secretAccessKey();
+    }
+
+    /** The OCID of the tenancy for Oracle's clients. */
+    public String tenancyId() {
+        return account().tenancyId();
     }
 
     /**
-     * The {@code accountEndpoint} for Alibaba's clients.
-     *
-     * @throws IllegalStateException if the container has not been started
+     * The path to an OCI SDK configuration file whose {@code DEFAULT} profile contains the tenancy and a generated key.
+     * You must also set each client's {@linkplain #ociEndpoint endpoint}. The file is deleted by {@link #stop}.
      */
-    public URI mnsEndpoint() {
-        return endpoint();
+    public Path ociConfigFile() {
+        return account().ociConfigFile();
     }
 
-    private URI endpoint() {
-        return URI.create("http://" + getHost() + ":" + getMappedPort(PORT));
+    /** The URL of an SQS queue; see {@link Polyqueue#queueUrl}. */
+    public String queueUrl(String name) {
+        return account().queueUrl(name);
+    }
+
+    /** The OCID of an OCI queue; see {@link Polyqueue#queueId}. */
+    public String queueId(String name) {
+        return account().queueId(name);
+    }
+
+    /** The OCID of an OCI queue's consumer group; see {@link Polyqueue#consumerGroupId}. */
+    public String consumerGroupId(String queue, String name) {
+        return account().consumerGroupId(queue, name);
+    }
+
+    private synchronized Polyqueue account() {
+        if (account == null) {
+            account = Polyqueue.defaultAccount(endpointOf(this));
+        }
+        return account;
+    }
+
+    private synchronized void forgetAccount() {
+        if (account != null) {
+            account.deleteOciConfig();
+            account = null;
+        }
     }
 }

@@ -1,0 +1,6 @@
+sqs:
+  queues:
+    - {name: parcels, region: eu-west-1}
+mns:
+  queues:
+    - name: mails
