@@ -12,7 +12,7 @@ FROM docker.io/library/maven:3.9.16-eclipse-temurin-25-noble AS layers
 WORKDIR /build
 COPY pom.xml ./
 COPY .mvn .mvn
-ENV BUILD="mvn -B -Dmaven.test.skip compile jar:jar spring-boot:repackage"
+ENV BUILD="mvn -B -ntp -Dmaven.test.skip compile jar:jar spring-boot:repackage"
 # A build without sources downloads the dependencies into their own layer, which survives changes to the code
 RUN mkdir -p ~/.m2 && ln -sf /build/.mvn/settings.xml ~/.m2/ && $BUILD -Dspring-boot.repackage.skip && rm -r target
 COPY db db

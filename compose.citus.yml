@@ -28,6 +28,12 @@ x-polyqueue: &polyqueue
     POLYQUEUE_DATABASE_NODES: worker-1:5432,worker-2:5432
     POLYQUEUE_DATABASE_USER: polyqueue
     POLYQUEUE_DATABASE_PASSWORD: *password
+    # The image is lenient for those who come from other emulators. The jar is not
+    POLYQUEUE_AWS_LENIENT: "false"
+    POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}
+  secrets:
+    - source: queues
+      target: /mnt/${POLYQUEUE_QUEUES:-unused}
   stop_grace_period: 30s
 
 services:
@@ -79,6 +85,11 @@ services:
     pull_policy: never
     ports:
       - "${PUBLISH_ADDRESS:-127.0.0.1}:${SECOND_PORT:-9334}:9324"
+
+# The queue file; see docker-compose.yml
+secrets:
+  queues:
+    file: ${POLYQUEUE_QUEUES:-Dockerfile}
 
 volumes:
   coordinator:

@@ -11,11 +11,22 @@ services:
       - "${PUBLISH_ADDRESS:-127.0.0.1}:${POLYQUEUE_PORT:-9324}:9324"
     environment:
       # The default endpoint for Lambda functions, passed through from your shell if it is set
-      - POLYQUEUE_LAMBDA_ENDPOINT
+      POLYQUEUE_LAMBDA_ENDPOINT:
+      # The image is lenient for those who come from other emulators. The jar is not
+      POLYQUEUE_AWS_LENIENT: "false"
+      POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}
+    secrets:
+      - source: queues
+        target: /mnt/${POLYQUEUE_QUEUES:-unused}
     volumes:
       - data:/var/lib/polyqueue
     # Gives PostgreSQL time to shut down cleanly
     stop_grace_period: 30s
+
+# The queue file; see docker-compose.yml
+secrets:
+  queues:
+    file: ${POLYQUEUE_QUEUES:-Dockerfile}
 
 volumes:
   data:

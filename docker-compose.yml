@@ -1,4 +1,5 @@
 # Polyqueue with PostgreSQL in a separate container: docker compose up --build
+# To load a queue file: POLYQUEUE_QUEUES=queues.yaml docker compose up --build
 # Change the password before you expose the port. For a single container, see compose.embedded.yml.
 services:
   postgres:
@@ -28,11 +29,23 @@ services:
       POLYQUEUE_DATABASE_PASSWORD: polyqueue
       # The test tools let any caller read or delete all messages. Turn them off if your messages matter.
       POLYQUEUE_TEST_TOOLS: "true"
+      # The image is lenient for those who come from other emulators. The jar is not
+      POLYQUEUE_AWS_LENIENT: "false"
+      POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}
+    secrets:
+      - source: queues
+        target: /mnt/${POLYQUEUE_QUEUES:-unused}
     ports:
       # To use LocalStack's port: POLYQUEUE_PORT=4566 docker compose up
       # Only this machine can connect. To allow others: PUBLISH_ADDRESS=0.0.0.0 docker compose up
       - "${PUBLISH_ADDRESS:-127.0.0.1}:${POLYQUEUE_PORT:-9324}:9324"
     stop_grace_period: 30s
+
+# The queue file. Unlike a volume, a secret can have a path such as queues.yaml in every version of Compose, and Docker
+# refuses to start if it is missing. Without a queue file, a placeholder is mounted where the server does not look.
+secrets:
+  queues:
+    file: ${POLYQUEUE_QUEUES:-Dockerfile}
 
 volumes:
   postgres:

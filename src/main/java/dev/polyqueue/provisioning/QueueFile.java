@@ -33,7 +33,8 @@ public record QueueFile(String name, Path path, boolean optional) {
         String name = optional ? text.substring(OPTIONAL.length()).strip() : text;
         try {
             if (!name.isEmpty()) {
-                return new QueueFile(name, Path.of(name), optional);
+                // Normalized, as Compose normalizes the path at which it mounts the file
+                return new QueueFile(name, Path.of(name).normalize(), optional);
             }
         } catch (InvalidPathException notAPath) {
             // rejected below
