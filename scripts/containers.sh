@@ -137,7 +137,7 @@ training() {
 # check_builder <name> <DOCKER_BUILDKIT>
 check_builder() {
   local -x DOCKER_BUILDKIT=$2
-  check "$1: the README's command builds and starts the compose file" compose_command
+  check "$1: the README's command builds and starts the compose file, with few warnings" compose_command
   check "$1: the image with the AWS CLI is built" build --target awscli --tag polyqueue-awscli
   check "$1: the default image is built" build --tag polyqueue
   check "$1: its user, signal, health check and labels are correct" properties
@@ -166,7 +166,7 @@ tests() {
 
 prepare_engine
 say "ok  Docker $(docker version --format '{{.Server.Version}}')${own_engine:+, started for this run}"
-base_images=$(awk '$1 == "FROM" && $2 ~ /:/ { print $2 }' Dockerfile)
+base_images=$(awk '$1 == "FROM" && $2 ~ /:/ { print $2 }' Dockerfile examples/*/Dockerfile)
 postgres_image=$(compose_images docker-compose.yml)
 check "every image name includes its registry" qualified_names
 check "Compose accepts all compose files" compose_files
@@ -180,6 +180,9 @@ secret=secret-$RANDOM-$RANDOM
 copy_checkout
 check_builder "the classic builder" 0
 check_builder BuildKit 1
+check "the README's command loads its OCI sample" oci_sample
+check "compose.embedded.yml refuses a missing queue file, loads ElasticMQ's, and is strict" embedded_queue_file
+check "the command in docs/guides/docker-compose.md passes, and fails with a planted bug" go_commands
 check "the command in docs/guides/moving-from-localstack.md" from_localstack
 check "the command in docs/guides/moving-from-elasticmq.md, with its queues" from_elasticmq
 check "a compose file for LocalStack: init scripts, awslocal, an init container, a clean stop, a restart" like_localstack
@@ -196,7 +199,7 @@ check "the tests are compiled" mvn -q -B test-compile
 if [[ -n $own_engine ]]; then
   export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=localhost
 fi
-check "PolyqueueContainer is ready for the AWS, OCI and MNS SDKs" tests PolyqueueContainerIT
+check "PolyqueueContainer gives all three SDKs their endpoints, credentials and queues" tests PolyqueueContainerIT
 check "Testcontainers' LocalStackContainer starts the image" tests LocalStackContainerIT
 check "the JUnit recipes in docs/guides/testing-frameworks.md" tests PagesIT#javaDoesWhatThePageSays
 check "both compose files: all SDKs, kill -9 of all containers, nothing lost, no delete undone, a clean stop" \

@@ -3,6 +3,7 @@
 # AWS's variables hold a developer's keys and point at a local listener, which must get no request. The tests in
 # scripts/examples/checks/<example> are added to the example's own.
 # They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python example needs pytest and boto3.
+# The Go example starts its own, and needs the packages that scripts/examples/debian-go.sh names.
 #   scripts/examples.sh [--repeat N] [--bugs] [--own-server] [name...]
 #   --repeat N    runs each example N times, and stops at the first failure
 #   --bugs        applies each scripts/examples/bugs/<example>/<bug>.patch instead. The tests must then fail, and print the text
@@ -36,6 +37,7 @@ done
 [[ -f $cache/polyqueue.jar ]] || fail 'Run scripts/install.sh first.'
 
 quick_start=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
+scripts=$PWD/scripts
 scratch=$(mktemp -d)
 log=$scratch/log
 server=
@@ -102,6 +104,8 @@ run_tests() {
     npm test
   elif [[ -f pyproject.toml ]]; then
     PYTHONPATH=$PWD/.packages python3 -B -m pytest
+  elif [[ -f go.mod ]]; then
+    "$scripts/examples/go-compose.sh" "${POLYQUEUE_JAR:-$cache/polyqueue.jar}"
   else
     MAVEN_OPTS=${quick_start[*]} mvn -q -B test -DargLine="${quick_start[*]}" -DfailIfNoTests
   fi

@@ -22,8 +22,8 @@ accept_separate_compose() {
   }
 }
 
-# as_written <directory> <page> <mark> <port>: runs the command after the mark on the page, sends and receives a message,
-# and checks that the port is published on 127.0.0.1
+# as_written <directory> <page> <mark> <port> [function]: runs the command after the mark on the page, sends and
+# receives a message, checks that the port is published on 127.0.0.1, and calls the function with the server's URL
 as_written() {
   local command port url i
   port=$(free_port)
@@ -45,6 +45,7 @@ as_written() {
   curl -fsS "$url/000000000000/page?Action=ReceiveMessage&WaitTimeSeconds=5" | grep '<Body>Hello</Body>'
   curl -fsS "$url/?Action=ListQueues" > "$work/queues"
   command docker ps --format '{{.Ports}}' | grep -F "127.0.0.1:$port->"
+  [[ -z ${5:-} ]] || "$5" "$url"
   stop_containers "publish=$port"
   stop_containers label=com.docker.compose.project=polyqueue-page
   wait $! || true
@@ -57,10 +58,73 @@ stop_containers() {
 # The command must replace an outdated image, using the builder that DOCKER_BUILDKIT selects
 compose_command() {
   docker tag "${postgres_image:?}" polyqueue
-  as_written "${checkout:?}" README.md '<!-- compose-command -->' 9324
+  as_written "${checkout:?}" README.md '<!-- compose-command -->' 9324 like_the_jar
   (cd "$checkout" && docker compose down --volumes)
   # BuildKit signs its steps. The base image's steps come last, and may be signed too
   [[ $(docker history --format '{{.Comment}}' polyqueue | sed -n 1p | grep -c buildkit) == "$DOCKER_BUILDKIT" ]]
+  (($(grep -ci 'warning' "${log:?}") < 50))
+}
+
+# like_the_jar <URL>: the server has only the queue that as_written created, and is not lenient
+like_the_jar() {
+  [[ $(curl -fsS "$1/_polyqueue/accounts/default" | grep -o '"api":' | wc -l) == 1 ]]
+  is_strict "$1"
+}
+
+is_strict() {
+  curl -sS "$1/?Action=CreateTopic&Name=page&Attributes.entry.1.key=Unknown&Attributes.entry.1.value=1" |
+    grep '<Code>InvalidParameter</Code>'
+}
+
+# The README's OCI sample, saved and loaded as it says
+oci_sample() {
+  export DOCKER_BUILDKIT=1 # which built the image last
+  snippet README.md '<!-- from: examples/node-oci-consumer-groups/queues.yaml -->' >"$checkout/queues.yaml"
+  chmod a+r "$checkout/queues.yaml"
+  as_written "$checkout" README.md '<!-- queues-command -->' 9324 has_oci_sample
+  (cd "$checkout" && docker compose down --volumes)
+}
+
+has_oci_sample() {
+  curl -fsS "$1/_polyqueue/accounts/default" | grep '"api":"OCI","name":"orders".*"name":"review"'
+}
+
+# The other compose files load a file in the same way. This one has another format, and a path that leaves a directory
+embedded_queue_file() {
+  POLYQUEUE_PORT=$(free_port)
+  export COMPOSE_PROJECT_NAME=polyqueue-page COMPOSE_FILE=compose.embedded.yml POLYQUEUE_PORT
+  accept_separate_compose
+  snippet docs/guides/queue-files.md '<!-- elasticmq -->' >"$work/queues.conf"
+  chmod a+r "$work/queues.conf"
+  trap 'docker compose logs; docker compose down --volumes' EXIT
+
+  if POLYQUEUE_QUEUES=missing.yaml docker compose up --detach --no-build 2>"$work/error"; then return 1; fi
+  grep 'missing\.yaml' "$work/error"
+  docker compose down --volumes
+
+  POLYQUEUE_QUEUES=$checkout/../queues.conf docker compose up --detach --no-build
+  container=$(docker compose ps -q polyqueue) await_health
+  curl -fsS "http://localhost:$POLYQUEUE_PORT/?Action=ListQueues" | grep '/uploads</QueueUrl>'
+  is_strict "http://localhost:$POLYQUEUE_PORT"
+}
+
+# Runs the guide's command in a copy of the example, first as it is and then with a planted bug
+go_commands() {
+  local command bug=$PWD/scripts/examples/bugs/go-compose/never-deletes.patch
+  POLYQUEUE_PORT=$(free_port)
+  export COMPOSE_PROJECT_NAME=polyqueue-go POLYQUEUE_PORT
+  command=$(snippet docs/guides/docker-compose.md '<!-- go-command -->')
+  accept_separate_compose
+  cp -R examples/go-compose "$work"
+  cd "$work/go-compose" || return
+  trap 'docker compose down --volumes --rmi local' EXIT
+  eval "$command" | tee "$work/go.log"
+  [[ $(grep -c -- '--- PASS' "$work/go.log") == "$(cat ./*_test.go | grep -c '^func Test')" ]]
+
+  git init -q # or else git would apply the patch relative to a repository around it
+  git apply "$bug"
+  if eval "$command" >"$work/go.log"; then return 1; fi
+  grep -F "$(sed -n '1s/^Expect: //p' "$bug")" "$work/go.log"
 }
 
 citus_command() {

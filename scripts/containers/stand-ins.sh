@@ -84,6 +84,11 @@ stand_in() {
   case $1 in
     */maven:*) echo "ENV JAVA_HOME=/opt/java/openjdk PATH=/opt/maven/bin:/opt/java/openjdk/bin:\$PATH" ;;
     */eclipse-temurin:*) echo "ENV JAVA_HOME=/opt/java/openjdk PATH=/opt/java/openjdk/bin:\$PATH" ;;
+    */golang:*)
+      echo 'RUN apt-get update -q && apt-get install -y -q --no-install-recommends' \
+        'golang-go golang-github-aws-aws-sdk-go-v2-dev'
+      echo 'COPY debian-go.sh /usr/local/bin/go'
+      ;;
     */postgres:*)
       echo "ENV PATH=/usr/lib/postgresql/18/bin:\$PATH PGDATA=/var/lib/postgresql/18/docker"
       echo 'VOLUME /var/lib/postgresql'
@@ -93,5 +98,5 @@ stand_in() {
       echo 'CMD ["postgres"]'
       ;;
     *) return 1 ;;
-  esac | { echo "FROM $stand_in_base"; cat; } | DOCKER_BUILDKIT=1 docker build --tag "$1" -
+  esac | { echo "FROM $stand_in_base"; cat; } | DOCKER_BUILDKIT=1 docker build --tag "$1" --file - scripts/examples
 }

@@ -42,6 +42,7 @@ class PagesIT {
             "python",
             "java",
             "js",
+            "go",
             "sql",
             "yaml",
             "json",

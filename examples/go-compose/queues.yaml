@@ -1,0 +1,6 @@
+sqs:
+  queues:
+    - name: orders
+      deadLetterQueue: {name: orders-dead, maxReceiveCount: 3}
+    - name: orders-dead
+    - name: invoices
