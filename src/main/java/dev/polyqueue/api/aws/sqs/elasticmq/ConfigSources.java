@@ -42,7 +42,7 @@ final class ConfigSources {
         for (QueueFile file : QueueFile.allOf(environment)) {
             if (file.isElasticMq()) {
                 file.checkExists();
-                files.add(file.name());
+                files.add(file.path().toString());
             }
         }
         if (properties.get("config.file") instanceof String name) {
