@@ -33,8 +33,9 @@ public record QueueFile(String name, Path path, boolean optional) {
         String name = optional ? text.substring(OPTIONAL.length()).strip() : text;
         try {
             if (!name.isEmpty()) {
-                // Normalized, as Compose normalizes the path at which it mounts the file
-                return new QueueFile(name, Path.of(name).normalize(), optional);
+                // Compose normalizes the path at which it mounts the file, so "a/../b" has no directory "a"
+                Path path = Path.of(name);
+                return new QueueFile(name, Files.exists(path) ? path : path.normalize(), optional);
             }
         } catch (InvalidPathException notAPath) {
             // rejected below

@@ -6,6 +6,7 @@ import dev.polyqueue.admin.MessageBodies;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,7 +44,17 @@ class ContentMatcherTest {
             body.a=1 only inside a JSON string inside a CloudEvent (it was serialized twice)
             """)
     void aDifferenceIsNamed(String body, String expected, boolean isOnlyInForm, String text) {
-        assertThat(compare(body, expected)).hasValue(new Difference(text, isOnlyInForm));
+        assertThat(compare(body, expected).orElseThrow())
+                .returns(text, Difference::text)
+                .returns(isOnlyInForm, Difference::isOnlyInForm);
+    }
+
+    @Test
+    void theMostSimilarFieldIsSuggested() {
+        byte[] body = "{\"customerNo\":1,\"customer_id\":7}".getBytes(StandardCharsets.UTF_8);
+        assertThat(new ContentMatcher(false).field(body, List.of("customerId"), MessageBodies.literal("7")))
+                .map(Difference::text)
+                .hasValue("no body.customerId (but it has body.customer_id)");
     }
 
     private static Optional<Difference> compare(String body, String expected) {
