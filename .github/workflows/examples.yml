@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        example: [spring-boot, spring-boot-sns, quarkus, micronaut, oci-consumer-groups, mns, node-sqs-consumer, node-oci-consumer-groups, node-mns, lambda-powertools, python-worker]
+        example: [spring-boot, spring-boot-sns, quarkus, micronaut, oci-consumer-groups, mns, node-sqs-consumer, node-oci-consumer-groups, node-mns, lambda-powertools, python-worker, go-compose]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
@@ -28,6 +28,10 @@ jobs:
         with:
           python-version: '3.14'
       - run: pip install pytest boto3
+      - if: matrix.example == 'go-compose'
+        run: sudo apt-get update -q && sudo apt-get install -y -q golang-go golang-github-aws-aws-sdk-go-v2-dev
+      - if: matrix.example == 'mns' # .ci/run tests it with Gradle, so this run uses Maven
+        run: sudo rm -f "$(command -v gradle)"
       - run: scripts/install.sh
       - run: scripts/examples.sh --own-server ${{ matrix.example }}
       - run: scripts/examples.sh --bugs ${{ matrix.example }}

@@ -25,7 +25,8 @@ import org.testcontainers.utility.MountableFile;
  * }</pre>
  *
  * <p>The methods that return endpoints, credentials and queue addresses describe the default account, and throw
- * {@link IllegalStateException} unless the container is running. For checks, faults and the clock, pass an endpoint to
+ * {@link IllegalStateException} unless the container is running. They and {@code @ServiceConnection} need the test
+ * tools, which are on unless you turn them off. For checks, faults and the clock, pass an endpoint to
  * {@link Polyqueue#defaultAccount} or {@link Polyqueue#createAccount(URI)}.
  *
  * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")}. All data is
