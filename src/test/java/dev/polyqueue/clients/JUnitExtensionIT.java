@@ -56,6 +56,7 @@ class JUnitExtensionIT {
         variables.put("XDG_CACHE_HOME", directory.toString());
         variables.put("LOCALAPPDATA", directory.toString());
         variables.put("POLYQUEUE_EPHEMERAL", "true");
+        variables.put("POLYQUEUE_GUARD_WARNING", "false"); // only Java 17 has it, and CloudsIT tests it
         variables.put("POLYQUEUE_PORT", "which the server must not inherit");
         Process process = builder.start();
         try {

@@ -97,7 +97,14 @@ class MemoryLimitIT {
         functions = new FunctionEndpoint();
         server = ServerProcess.start(
                 database,
-                Map.of("POLYQUEUE_TEST_TOOLS", "true", "POLYQUEUE_LAMBDA_ENDPOINT", functions.baseUrl()),
+                Map.of(
+                        "POLYQUEUE_TEST_TOOLS",
+                        "true",
+                        "POLYQUEUE_LAMBDA_ENDPOINT",
+                        functions.baseUrl(),
+                        // The clients do not retry, and may reuse an earlier test's connection just as it times out
+                        "POLYQUEUE_IDLE_TIMEOUT",
+                        "1h"),
                 "-Xmx256m");
         lambda = Clients.lambda(server.url());
         sqs = Clients.sqs(server.url());

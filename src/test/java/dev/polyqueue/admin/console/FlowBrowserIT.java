@@ -298,7 +298,8 @@ class FlowBrowserIT {
         pages.open("tail?account=" + client.account);
         pages.seeTexts(".event .where", "+15550100");
         pages.seeTexts(".event .what", "Skipped");
-        pages.seeTexts(".event .body", "Your code is 4711 · Polyqueue does not deliver over the sms protocol");
+        pages.seeTexts(".event .body > span", "Your code is 4711");
+        pages.seeTexts(".event .reasons li", "Polyqueue does not deliver over the sms protocol");
         pages.picture("tail-sms");
     }
 }
