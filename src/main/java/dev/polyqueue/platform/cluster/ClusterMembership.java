@@ -1,8 +1,12 @@
 package dev.polyqueue.platform.cluster;
 
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
+import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.security.SecureRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -16,6 +20,7 @@ import org.springframework.stereotype.Service;
 @Service
 class ClusterMembership {
 
+    private static final Logger log = LoggerFactory.getLogger(ClusterMembership.class);
     private static final int SECRET_BYTES = 32;
 
     private static final String CREATE = """
@@ -23,7 +28,7 @@ class ClusterMembership {
             ON CONFLICT (id) DO NOTHING
             """;
 
-    /** Takes the next server number. The row stays locked, so servers join one at a time. */
+    /** Takes the next server number. */
     private static final String JOIN = """
             UPDATE cluster SET last_server_number = last_server_number + 1
             RETURNING last_server_number, receipt_secret
@@ -33,31 +38,35 @@ class ClusterMembership {
 
     private final JdbcClient jdbc;
     private final TransactionRunner transactions;
-    private final SequenceRepository sequences;
+    private final SequenceService sequences;
     private volatile Member member;
 
-    ClusterMembership(JdbcClient jdbc, TransactionRunner transactions, SequenceRepository sequences) {
+    ClusterMembership(JdbcClient jdbc, TransactionRunner transactions, SequenceService sequences) {
         this.jdbc = jdbc;
         this.transactions = transactions;
         this.sequences = sequences;
         this.member = transactions.call(this::join);
+        try {
+            sequences.raiseAboveIdsInUse();
+        } catch (StoreUnavailableException locked) { // the database refuses a used ID, so it is safe to go on
+            log.warn("Cannot check whether the sequences are behind their tables: {}", Outage.reason(locked));
+        }
     }
 
     @EventListener(DatabaseReplacedEvent.class)
     @Order(Ordered.HIGHEST_PRECEDENCE)
     void rejoin() {
         member = transactions.call(this::join);
+        sequences.raiseAboveIdsInUse();
     }
 
     private Member join() {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         jdbc.sql(CREATE).param(secret).update();
-        Member joined = jdbc.sql(JOIN)
+        return jdbc.sql(JOIN)
                 .query((row, n) -> new Member(row.getInt("last_server_number"), row.getBytes("receipt_secret")))
                 .single();
-        sequences.raiseAboveIdsInUse();
-        return joined;
     }
 
     /** A number that no other running server has. */

@@ -5,13 +5,14 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Repository;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Repairs sequences that are behind their tables, as they are after logical replication, which does not copy them. */
-@Repository
-class SequenceRepository {
+@Service
+class SequenceService {
 
-    private static final Logger log = LoggerFactory.getLogger(SequenceRepository.class);
+    private static final Logger log = LoggerFactory.getLogger(SequenceService.class);
 
     /** Running servers may take IDs between the check and the repair. They cannot take this many. */
     private static final int MARGIN = 1_000;
@@ -35,6 +36,9 @@ class SequenceRepository {
              UNION ALL SELECT max(topic_id) FROM topic_sequence
             UNION ALL SELECT max(topic_id) FROM push""";
 
+    /** Makes servers take turns, so that none sets a sequence back to the value that another has just set. */
+    private static final String LOCK = "SELECT id FROM cluster FOR UPDATE";
+
     /** The sequence is read after the snapshot was taken, so IDs that other servers take meanwhile do no harm. */
     private static final String RAISE = """
             SELECT highest, setval(:sequence::regclass, highest + :margin)
@@ -45,13 +49,15 @@ class SequenceRepository {
     private final JdbcClient jdbc;
     private final Distribution distribution;
 
-    SequenceRepository(JdbcClient jdbc, Distribution distribution) {
+    SequenceService(JdbcClient jdbc, Distribution distribution) {
         this.jdbc = jdbc;
         this.distribution = distribution;
     }
 
-    /** Raises each sequence that would return an ID again, and logs it. Only one server may do so at a time. */
+    /** Raises each sequence that would return an ID again, and logs it. */
+    @Transactional
     void raiseAboveIdsInUse() {
+        jdbc.sql(LOCK).query(row -> {});
         IDS_IN_USE.forEach((sequence, ids) -> {
             boolean withDeletedTopics = sequence.equals("topic_number") && !distribution.citus();
             jdbc.sql(RAISE.formatted(withDeletedTopics ? ids + DELETED_TOPICS : ids))
