@@ -145,6 +145,23 @@ class EventsIT {
     }
 
     @Test
+    void aFailedCheckSaysThatItsMessageWasDeduplicated() {
+        String queue = account.createQueue("orders.fifo", Map.of(QueueAttributeName.FIFO_QUEUE, "true"));
+        for (String body : List.of("first", "second")) {
+            account.sqs.sendMessage(send -> send.queueUrl(queue)
+                    .messageBody(body)
+                    .messageGroupId("group")
+                    .messageDeduplicationId("same"));
+        }
+
+        assertThat(texts(account.get("events?type=deduplicated"), "body")).containsExactly("second");
+        assertThat(account.get("events?queue=orders.fifo&type=sent&body=second&atLeast=1&wait=0s")
+                        .at("/detail")
+                        .asString())
+                .contains("\"second\" was discarded by orders.fifo because it has the same deduplication ID");
+    }
+
+    @Test
     void aQueueIsIdleWhenItsConsumersAreDone() {
         String queue = account.createQueue("orders");
         account.send(queue, "one");

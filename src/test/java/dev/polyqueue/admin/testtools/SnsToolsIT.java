@@ -179,6 +179,10 @@ class SnsToolsIT {
         Reply events = tools.get("events?topic=steps.fifo&type=published,deduplicated&messageGroup=g");
         assertThat(values(events, "type")).containsExactly("published", "deduplicated");
         assertThat(values(events, "messageId")).containsOnly(first);
+        assertThat(tools.get("events?topic=steps.fifo&type=published&atLeast=2&wait=0s")
+                        .at("/detail")
+                        .asString())
+                .contains("was discarded by topic steps.fifo because it has the same deduplication ID");
 
         assertThat(tools.post("reset", "").status()).isEqualTo(200);
         String second = publishOnce(topic).messageId();

@@ -124,8 +124,10 @@ final class EventExplanation {
      * first.
      */
     private List<MessageCopy> relevantCopies(List<MessageEvent> events, List<MessageEvent> shown, boolean tooFew) {
+        Stream<MessageEvent> neverStored =
+                Stream.concat(skipped(events), events.stream().filter(event -> event.type() == EventType.DEDUPLICATED));
         return Stream.concat(
-                        tooFew ? skipped(events).map(EventExplanation::copyOf) : Stream.empty(),
+                        tooFew ? neverStored.map(EventExplanation::copyOf) : Stream.empty(),
                         MessageCopy.of(events).stream())
                 .filter(copy -> copy.last().type() != EventType.SENT
                         || shown.stream()
@@ -195,7 +197,7 @@ final class EventExplanation {
             return 0;
         }
         return switch (copy.last().type()) {
-            case SKIPPED -> 2;
+            case SKIPPED, DEDUPLICATED -> 2;
             case SENT, PUBLISHED -> 3;
             case PUSHED -> 4;
             case DELETED -> copy.receives() > 1 ? 1 : 4;

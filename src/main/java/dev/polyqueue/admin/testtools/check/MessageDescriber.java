@@ -225,7 +225,9 @@ final class MessageDescriber {
         String remaining = " for another " + FailureTexts.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
         String reason = reason(last);
         return switch (last.type()) {
-            case SENT, DEDUPLICATED ->
+            case DEDUPLICATED ->
+                "was discarded by " + where + " because it has the same deduplication ID as an earlier message";
+            case SENT ->
                 isHidden(copy)
                         ? "is delayed in " + where + remaining
                         : "is waiting in " + where + " and has not been received";

@@ -102,6 +102,9 @@ final class EventReader {
     private TracedMessage message(LoggedEvent event) {
         LoggedMessage logged = event.message();
         String messageGroup = logged.messageGroup().isEmpty() ? null : logged.messageGroup();
+        if (event.type() == EventType.DEDUPLICATED) { // it has the original's ID, but its own content
+            return new TracedMessage(logged.id(), messageGroup, logged.body(), logged.attributes());
+        }
         FifoName name = new FifoName(messageGroup, logged.sequence());
         TracedMessage message = messages.get(logged.id() == 0 ? name : logged.id());
         if (message == null || message.body() == null && logged.body() != null) {
@@ -113,8 +116,7 @@ final class EventReader {
                 messages.put(logged.id(), message);
             }
         }
-        if (logged.sequence() != 0 && event.type() != EventType.DEDUPLICATED) { // a moved message gets a new sequence
-            // number
+        if (logged.sequence() != 0) { // a moved message gets a new sequence number
             messages.remove(new FifoName(messageGroup, message.sequence()), message);
             message.sequence(logged.sequence());
             messages.put(name, message);

@@ -293,7 +293,8 @@ public final class History implements AccountState, ServerState {
     }
 
     private LoggedEvent withNewContentOnly(LoggedEvent event, EventLog log) {
-        if (event.message().body() == null) {
+        // A duplicate has its original's ID, but its own content
+        if (event.message().body() == null || event.type() == EventType.DEDUPLICATED) {
             return event;
         }
         long id = event.message().id();
