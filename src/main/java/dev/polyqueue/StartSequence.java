@@ -1,6 +1,7 @@
 package dev.polyqueue;
 
 import dev.polyqueue.api.aws.AwsKeys;
+import dev.polyqueue.api.aws.cloudformation.CloudFormationConverter;
 import dev.polyqueue.api.aws.lambda.provisioning.LambdaSection;
 import dev.polyqueue.api.aws.sns.provisioning.SnsSection;
 import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
@@ -76,6 +77,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
                                 new SnsSection(),
                                 new OciSection(),
                                 new MnsSection()),
+                        new CloudFormationConverter(),
                         elasticMq)
                 .initialize(context);
         new LifecycleLog().initialize(context);

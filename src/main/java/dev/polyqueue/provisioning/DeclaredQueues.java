@@ -11,9 +11,11 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,10 +32,8 @@ public final class DeclaredQueues {
 
     private static final Logger log = LoggerFactory.getLogger(DeclaredQueues.class);
 
-    /** The file name that error messages use for a text from a request. */
-    private static final String TEXT = "queues";
-
     private final List<ApiSection> apis;
+    private final TemplateConverter templates;
     private final List<Value> files;
     private final Environment environment;
     private final BeanFactory beans;
@@ -42,20 +42,46 @@ public final class DeclaredQueues {
     private volatile List<Value> leaseFiles = List.of();
 
     /** @param files the content of the server's queue files */
-    DeclaredQueues(List<ApiSection> apis, List<Value> files, Environment environment, BeanFactory beans) {
+    DeclaredQueues(List<ApiSection> apis, TemplateConverter templates, List<Value> files, Environment environment, BeanFactory beans) {
         this.apis = apis;
+        this.templates = templates;
         this.files = files;
         this.environment = environment;
         this.beans = beans;
     }
 
-    /** Reads the declarations in the server's queue files. */
-    public List<Declarations> ofServer(AccountMapping accounts) {
+    /**
+     * What some files declare.
+     *
+     * @param templates those of the files that are templates
+     */
+    public record Contents(List<Declarations> declarations, List<Converted> templates) {
+
+        /** The queues, topics and functions of all templates. */
+        public List<TemplateResource> resources() {
+            return templates.stream()
+                    .flatMap(template -> template.resources().stream())
+                    .toList();
+        }
+    }
+
+    /** Reads the server's queue files. */
+    public Contents ofServer(AccountMapping accounts) {
         Problems problems = new Problems();
-        List<Value> all = Stream.concat(files.stream(), leaseFiles.stream()).toList();
-        List<Declarations> declared = all.isEmpty() ? List.of() : read(all, accounts, problems);
+        Contents contents = read(serverFiles(), Map.of(), accounts, problems);
         throwIfAny(problems);
-        return declared;
+        return contents;
+    }
+
+    /** Like {@link #ofServer}, but finds only the templates' resources, which is faster. */
+    public List<TemplateResource> resourcesOfServer(AccountMapping accounts) {
+        return convert(serverFiles(), Map.of(), accounts, new Problems()).stream()
+                .flatMap(file -> file.resources().stream())
+                .toList();
+    }
+
+    private List<Value> serverFiles() {
+        return Stream.concat(files.stream(), leaseFiles.stream()).toList();
     }
 
     /**
@@ -74,7 +100,7 @@ public final class DeclaredQueues {
         List<Value> contents = given.stream()
                 .flatMap(file -> Stream.ofNullable(file.read(problems)))
                 .toList();
-        List<Declarations> declared = read(contents, AccountMapping.AS_DECLARED, problems);
+        Contents declared = read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);
         String names = given.stream().map(QueueFile::name).collect(Collectors.joining(", "));
         problems.throwIfAny(QueueFiles.SETTING, names);
         QueueFiles.apply(declared, names, engine());
@@ -86,25 +112,33 @@ public final class DeclaredQueues {
         leaseFiles = List.of();
     }
 
-    /** Reads the declarations in a YAML or JSON text. */
-    public List<Declarations> of(String text, AccountMapping accounts) {
+    /** Reads a queue file or template from a request. */
+    public Contents of(UploadedFile file, AccountMapping accounts) {
         Problems problems = new Problems();
-        List<Declarations> declared = List.of();
+        Contents contents = new Contents(List.of(), List.of());
         try {
-            Value content = new YamlFile(TEXT, problems).readFromRequest(text);
-            declared = content == null ? declared : read(List.of(content), accounts, problems);
+            Value content = new YamlFile(file.name(), problems).readFromRequest(file.text());
+            contents = read(Stream.ofNullable(content).toList(), file.parameters(), accounts, problems);
         } catch (StackOverflowError deep) {
-            problems.add(Location.of(TEXT), "the file is nested too deeply to be read");
+            problems.add(Location.of(file.name()), "the file is nested too deeply to be read");
         }
         throwIfAny(problems);
-        return declared;
+        return contents;
+    }
+
+    private List<Converted> convert(
+            List<Value> files, Map<String, String> parameters, AccountMapping accounts, Problems problems) {
+        return files.stream()
+                .map(file -> templates.convert(file, parameters, environment, accounts, problems))
+                .toList();
     }
 
     /** Reads queue files and runs the checks that need no database. Mistakes are added to the problems. */
-    List<Declarations> read(List<Value> contents, AccountMapping accounts, Problems problems) {
+    Contents read(List<Value> files, Map<String, String> parameters, AccountMapping accounts, Problems problems) {
+        List<Converted> converted = convert(files, parameters, accounts, problems);
         List<String> keys = apis.stream().map(ApiSection::key).toList();
-        List<Section> sections = contents.stream()
-                .map(content -> new Section(content, "the file", keys, problems))
+        List<Section> sections = converted.stream()
+                .map(file -> new Section(file.queueFile(), "the file", keys, problems))
                 .toList();
         List<Declarations> declared = new ArrayList<>();
         for (ApiSection api : apis) {
@@ -116,7 +150,7 @@ public final class DeclaredQueues {
                 declared.add(api.read(parts, environment, accounts, problems));
             }
         }
-        return declared;
+        return new Contents(declared, converted.stream().filter(Converted::isTemplate).toList());
     }
 
     /**

@@ -5,6 +5,8 @@ import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.DeclaredQueues.Contents;
+import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +30,16 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
     static final String SETTING = "polyqueue.queues";
 
     private final List<ApiSection> apis;
+    private final TemplateConverter templates;
     private final Map<String, Value> converted;
 
     /**
      * @param apis the APIs that can have a section in the files
      * @param converted the queues converted from ElasticMQ's configuration, by the name of their source
      */
-    public QueueFiles(List<ApiSection> apis, Map<String, Value> converted) {
+    public QueueFiles(List<ApiSection> apis, TemplateConverter templates, Map<String, Value> converted) {
         this.apis = List.copyOf(apis);
+        this.templates = templates;
         this.converted = converted;
     }
 
@@ -52,11 +56,11 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
                 Optional.ofNullable(file.read(problems)).ifPresent(contents::add);
             }
         }
-        DeclaredQueues queues = new DeclaredQueues(apis, contents, environment, context);
+        DeclaredQueues queues = new DeclaredQueues(apis, templates, contents, environment, context);
         context.registerBean(DeclaredQueues.class, () -> queues);
         if (!files.isEmpty()) {
             String names = String.join(", ", files);
-            List<Declarations> declared = queues.read(contents, AccountMapping.AS_DECLARED, problems);
+            Contents declared = queues.read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);
             problems.throwIfAny(SETTING, names);
             context.registerBean(
                     BEAN,
@@ -69,7 +73,8 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
      * @throws dev.polyqueue.platform.settings.InvalidSettingException if the declarations conflict with what exists on
      *     the server
      */
-    static void apply(List<Declarations> declared, String files, EngineServices engine) {
+    static void apply(Contents contents, String files, EngineServices engine) {
+        List<Declarations> declared = contents.declarations();
         Problems problems = new Problems();
         Declarations.checkAll(declared, engine, problems);
         problems.throwIfAny(SETTING, files);
@@ -77,6 +82,10 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         Reconciler reconciler = new Reconciler(log::info, log::warn);
         declared.forEach(each -> each.apply(engine, reconciler, problems));
         problems.throwIfAny(SETTING, files);
+        for (Converted template : contents.templates()) {
+            log.info("{}", template.summary());
+            template.warnings().forEach(warning -> log.warn("{}", warning));
+        }
         log.info("{}", reconciler.summary(files));
     }
 }

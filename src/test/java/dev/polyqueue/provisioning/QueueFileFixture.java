@@ -2,6 +2,7 @@ package dev.polyqueue.provisioning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.aws.cloudformation.CloudFormationConverter;
 import dev.polyqueue.api.aws.lambda.provisioning.LambdaSection;
 import dev.polyqueue.api.aws.sns.provisioning.SnsSection;
 import dev.polyqueue.api.aws.sqs.elasticmq.ElasticMqConfiguration;
@@ -39,7 +40,7 @@ final class QueueFileFixture {
                                 new SnsSection(),
                                 new OciSection(),
                                 new MnsSection()),
-                        ElasticMqConfiguration.apply(context))
+                        new CloudFormationConverter(), ElasticMqConfiguration.apply(context))
                 .initialize(context);
         return context;
     }

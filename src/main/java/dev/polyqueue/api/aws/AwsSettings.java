@@ -8,6 +8,9 @@ import dev.polyqueue.security.keys.KeySetting;
 import jakarta.validation.constraints.Pattern;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -26,6 +29,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param corsOrigins the origins whose web pages can call SQS and SNS, such as {@code https://app.example}.
  *     {@code localhost} allows {@code localhost} and {@code 127.0.0.1} on any port, {@code *} allows all origins, and
  *     an empty value allows none. The server's own origin is always allowed, and all others receive a 403
+ * @param templateParameters values for the parameters of CloudFormation and SAM templates, separated by spaces, such as
+ *     {@code Stage=test Retries=3}. Tests can read them
  * @param keys access keys of callers. If any are set, every request must be signed with one of them
  */
 @ConfigurationProperties(prefix = AwsSettings.PREFIX, ignoreUnknownFields = false)
@@ -42,11 +47,13 @@ public record AwsSettings(
 
         @Nullable String publicBaseUrl,
         @DefaultValue("localhost") List<String> corsOrigins,
+        @DefaultValue("") String templateParameters,
         @DefaultValue List<KeySetting> keys) {
 
     /** The prefix of the names of all these settings. */
     public static final String PREFIX = "polyqueue.aws";
 
+    private static final String PARAMETER = "[^\\s=]+=";
     private static final String REGION = "[A-Za-z0-9-]{1,63}";
 
     /**
@@ -60,6 +67,18 @@ public record AwsSettings(
         publicBaseUrl = PublicUrl.of("polyqueue.aws.public-base-url", publicBaseUrl);
         corsOrigins.forEach(AwsSettings::checkOrigin);
         AwsKeys.of(keys);
+        if (!templateParameters.isBlank() && !templateParameters.strip().matches("(?s)" + PARAMETER + ".*")) {
+            throw new InvalidSettingException(
+                    "polyqueue.aws.template-parameters must be pairs such as Stage=test, separated by spaces");
+        }
+    }
+
+    /** The template parameters by name. A value may contain spaces, because it ends only where the next pair begins. */
+    public Map<String, String> templateParameterValues() {
+        return Stream.of(templateParameters.strip().split("\\s+(?=" + PARAMETER + ")"))
+                .filter(pair -> !pair.isEmpty())
+                .map(pair -> pair.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, last) -> last));
     }
 
     private static void checkOrigin(String origin) {

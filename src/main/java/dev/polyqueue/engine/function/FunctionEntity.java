@@ -5,6 +5,7 @@ import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 import java.time.Duration;
+import java.util.UUID;
 import org.jspecify.annotations.NullUnmarked;
 
 /** A function. Everything outside its transaction uses the immutable {@link RemoteFunction}. */
@@ -25,6 +26,10 @@ class FunctionEntity {
     private boolean allowEmptyAnswer;
     private boolean attached;
 
+    private UUID handlerId;
+    private String handlerEndpoint;
+    private Integer handlerConcurrency;
+
     protected FunctionEntity() {}
 
     FunctionEntity(FunctionKey key, FunctionDefinition definition, boolean attached) {
@@ -41,9 +46,17 @@ class FunctionEntity {
         allowEmptyAnswer = definition.allowEmptyAnswer();
     }
 
+    /** @param handler null to remove it */
+    void setHandler(RemoteFunction.Handler handler) {
+        handlerId = handler == null ? null : handler.id();
+        handlerEndpoint = handler == null ? null : handler.endpoint();
+        handlerConcurrency = handler == null ? null : handler.concurrency();
+    }
+
     RemoteFunction toFunction() {
         Duration timeout = timeoutMillis == null ? null : Duration.ofMillis(timeoutMillis);
         return new RemoteFunction(
-                functionKey, new FunctionDefinition(endpoint, concurrency, timeout, allowEmptyAnswer), attached);
+                functionKey, new FunctionDefinition(endpoint, concurrency, timeout, allowEmptyAnswer), attached,
+ handlerId == null ? null : new RemoteFunction.Handler(handlerId, handlerEndpoint, handlerConcurrency));
     }
 }

@@ -144,6 +144,22 @@ public class FunctionService {
                 .orElseThrow();
     }
 
+    /** Lets a test's handler run in place of a function, or of its earlier handler; empty if there is no function. */
+    public Optional<RemoteFunction> setHandler(FunctionKey key, RemoteFunction.Handler handler) {
+        return change(() -> functions.findForUpdateByFunctionKey(key).map(function -> {
+            function.setHandler(handler);
+            return function.toFunction();
+        }));
+    }
+
+    /** Undoes {@link #setHandler}; empty if no function has that handler. */
+    public Optional<RemoteFunction> removeHandler(UUID id) {
+        return change(() -> functions.findForUpdateByHandlerId(id).map(function -> {
+            function.setHandler(null);
+            return function.toFunction();
+        }));
+    }
+
     /** Persists, because the repository would overwrite a function that another server has just created. */
     private RemoteFunction insert(FunctionKey key, FunctionDefinition definition, boolean attached) {
         FunctionEntity function = new FunctionEntity(key, definition, attached);

@@ -2,6 +2,8 @@ package dev.polyqueue.engine.function;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The functions and mappings of all accounts.
@@ -15,9 +17,18 @@ public record Functions(Map<FunctionKey, RemoteFunction> byKey, List<EventSource
         mappings = List.copyOf(mappings);
     }
 
-    /** The definition of a function, which need not be declared. */
+    /** How a function is invoked now. It need not be declared. */
     public FunctionDefinition definition(FunctionKey key) {
         RemoteFunction function = byKey.get(key);
-        return function == null ? FunctionDefinition.DEFAULT : function.definition();
+        return function == null ? FunctionDefinition.DEFAULT : function.effectiveDefinition();
+    }
+
+    /** The ID by which a test detaches the handler that a mapping invokes; empty if it invokes none. */
+    public Optional<UUID> handlerId(EventSourceMapping mapping) {
+        return mapping.attached()
+                ? Optional.of(mapping.id()).filter(id -> byKey.containsKey(mapping.function()))
+                : Optional.ofNullable(byKey.get(mapping.function()))
+                        .map(RemoteFunction::handler)
+                        .map(RemoteFunction.Handler::id);
     }
 }

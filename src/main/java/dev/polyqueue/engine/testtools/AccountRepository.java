@@ -107,7 +107,9 @@ class AccountRepository {
     /** Deletes the mappings and functions that tests have attached, or else all the others. */
     private static final String DELETE_FUNCTIONS = """
             DELETE FROM event_source_mapping WHERE account = :account AND attached = :attached;
-            DELETE FROM remote_function WHERE account = :account AND attached = :attached
+            DELETE FROM remote_function WHERE account = :account AND attached = :attached;
+            UPDATE remote_function SET handler_id = NULL, handler_endpoint = NULL, handler_concurrency = NULL
+            WHERE account = :account AND handler_id IS NOT NULL
             """;
 
     private static final String FIFO_TOPICS =

@@ -13,12 +13,16 @@ import org.springframework.stereotype.Repository;
 class TestAccountRepository {
 
     private static final String DECLARE = """
-            INSERT INTO test_account (account, queues, temporary, used_at) VALUES (:account, :queues, :temporary, :now)
+            INSERT INTO test_account (account, queues, template_resources, temporary, used_at)
+            VALUES (:account, :queues, :templateResources, :temporary, :now)
             ON CONFLICT (account) DO UPDATE
-              SET queues = EXCLUDED.queues, temporary = test_account.temporary, used_at = EXCLUDED.used_at
+              SET queues = EXCLUDED.queues, template_resources = EXCLUDED.template_resources, used_at = EXCLUDED.used_at
             """;
 
     private static final String QUEUES = "SELECT queues FROM test_account WHERE account = :account";
+
+    private static final String TEMPLATE_RESOURCES =
+            "SELECT template_resources FROM test_account WHERE account = :account";
 
     private static final String MARK_USED =
             "UPDATE test_account SET used_at = :now WHERE account = ANY (:accounts::text[])";
@@ -33,10 +37,11 @@ class TestAccountRepository {
         this.jdbc = jdbc;
     }
 
-    void declare(String account, String queues, boolean temporary, long now) {
+    void declare(String account, String queues, String templateResources, boolean temporary, long now) {
         jdbc.sql(DECLARE)
                 .param("account", account)
                 .param("queues", queues)
+                .param("templateResources", templateResources)
                 .param("temporary", temporary)
                 .param("now", now)
                 .update();
@@ -46,6 +51,13 @@ class TestAccountRepository {
         return jdbc.sql(QUEUES)
                 .param("account", account)
                 .query((row, n) -> row.getString("queues"))
+                .optional();
+    }
+
+    Optional<String> templateResources(String account) {
+        return jdbc.sql(TEMPLATE_RESOURCES)
+                .param("account", account)
+                .query((row, n) -> row.getString("template_resources"))
                 .optional();
     }
 

@@ -25,15 +25,21 @@ public class TestAccountService {
      * Registers an account, or replaces its queue file.
      *
      * @param queues the text of a queue file
+     * @param templateResources what tests can ask about the template that the file was converted from, in JSON
      * @param temporary whether the account is deleted once it is no longer used; ignored if it is already registered
      */
-    public void declare(String account, String queues, boolean temporary) {
-        repository.declare(account, queues, temporary, clocks.service().now());
+    public void declare(String account, String queues, String templateResources, boolean temporary) {
+        repository.declare(account, queues, templateResources, temporary, clocks.service().now());
     }
 
     /** Returns the text of the account's queue file; empty if the account is not registered. */
     public Optional<String> queues(String account) {
         return repository.queues(account);
+    }
+
+    /** Returns what was {@linkplain #declare declared} with the queue file; empty if the account is not registered. */
+    public Optional<String> templateResources(String account) {
+        return repository.templateResources(account);
     }
 
     /** Records that the accounts were just used. */

@@ -4,7 +4,6 @@ import dev.polyqueue.platform.yaml.Value.Entries;
 import dev.polyqueue.platform.yaml.Value.Entry;
 import dev.polyqueue.platform.yaml.Value.Items;
 import dev.polyqueue.platform.yaml.Value.Scalar;
-import dev.polyqueue.platform.yaml.Value.Type;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class Section {
         this.problems = problems;
         if (section instanceof Entries mapping) {
             mapping.entries().forEach(entry -> add(entry, keys));
-        } else if (!isNothing(section)) {
+        } else if (!Value.isNothing(section)) {
             problems.add(section.location(), what + " must be a mapping, not " + section.kind());
         }
     }
@@ -105,7 +104,7 @@ public final class Section {
 
     /** Like {@link #text}, but reports a missing key. */
     public @Nullable String requiredText(String key) {
-        if (value(key) == null && (section instanceof Entries || isNothing(section))) {
+        if (value(key) == null && (section instanceof Entries || Value.isNothing(section))) {
             problems.add(location(), what + " requires the key " + key);
         }
         return text(key);
@@ -148,7 +147,7 @@ public final class Section {
         if (value instanceof Items items) {
             return items.values();
         }
-        if (value != null && !isNothing(value)) {
+        if (value != null && !Value.isNothing(value)) {
             problems.add(value.location(), key + " must be a list, not " + value.kind());
         }
         return List.of();
@@ -180,14 +179,14 @@ public final class Section {
                     texts.put(entry.key(), text);
                 }
             }
-        } else if (!isNothing(value)) {
+        } else if (!Value.isNothing(value)) {
             problems.add(value.location(), key + " must be a mapping, not " + value.kind());
         }
         return texts;
     }
 
     private @Nullable String text(String key, Value value) {
-        if (isNothing(value)) {
+        if (Value.isNothing(value)) {
             problems.add(value.location(), key + " has no value; set one or remove the key");
             return null;
         }
@@ -200,9 +199,5 @@ public final class Section {
         }
         problems.add(value.location(), key + " must be a single value, not " + value.kind());
         return null;
-    }
-
-    private static boolean isNothing(Value value) {
-        return value instanceof Scalar scalar && scalar.type() == Type.NOTHING;
     }
 }

@@ -27,6 +27,57 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
                 && scalar.text().isEmpty();
     }
 
+    /** Follows keys through nested mappings; null if one of them is absent. */
+    default @Nullable Value at(String... keys) {
+        Value value = this;
+        for (String key : keys) {
+            value = value instanceof Entries mapping
+                    ? mapping.entries().stream()
+                            .filter(entry -> entry.key().equals(key))
+                            .map(Entry::value)
+                            .findFirst()
+                            .orElse(null)
+                    : null;
+        }
+        return value;
+    }
+
+    /** A mapping's values by key, in file order; empty for anything else. */
+    static Map<String, Value> members(@Nullable Value value) {
+        Map<String, Value> members = new LinkedHashMap<>();
+        if (value instanceof Entries mapping) {
+            mapping.entries().forEach(entry -> members.put(entry.key(), entry.value()));
+        }
+        return members;
+    }
+
+    /** A scalar's text; empty for anything else. */
+    static String text(@Nullable Value value) {
+        return value instanceof Scalar scalar && !isNothing(scalar) ? scalar.text() : "";
+    }
+
+    /** Whether a value is absent, or is YAML's null. */
+    static boolean isNothing(@Nullable Value value) {
+        return value == null || value instanceof Scalar scalar && scalar.type() == Type.NOTHING;
+    }
+
+    /**
+     * Builds a value for a converted file.
+     *
+     * @param plain a map, a list, a value that keeps its own location, or anything else as text
+     */
+    static Value of(Location location, Object plain) {
+        if (plain instanceof Map<?, ?> map) {
+            List<Entry> entries = new ArrayList<>();
+            map.forEach((key, each) -> entries.add(new Entry(location, key.toString(), of(location, each))));
+            return new Entries(location, entries);
+        }
+        if (plain instanceof List<?> list) {
+            return new Items(location, list.stream().map(each -> of(location, each)).toList());
+        }
+        return plain instanceof Value value ? value : new Scalar(location, plain.toString(), Type.TEXT);
+    }
+
     /** The type of a scalar. */
     enum Type {
         TEXT,

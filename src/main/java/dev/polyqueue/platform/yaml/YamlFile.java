@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -43,7 +44,8 @@ public final class YamlFile {
      */
     private static final long MAX_REPEATED = 8_000_000;
 
-    private static final int MAX_REQUEST_CHARS = 1 << 20;
+    /** The longest file that a request may have. */
+    public static final int MAX_REQUEST_CHARS = 1 << 20;
 
     /** Enough parser events for thousands of queues. A key or scalar is one event, and a list or mapping two. */
     private static final int MAX_REQUEST_EVENTS = 50_000;
@@ -61,6 +63,8 @@ public final class YamlFile {
 
     /** Longer numbers are read as text, because the time to parse them grows with the square of their length. */
     private static final int MAX_NUMBER_LENGTH = 1_000;
+
+    private static final Pattern JSON_START = Pattern.compile("\\uFEFF?\\s*+\\{\\s*+\"");
 
     /** @param size the size in characters, with aliases expanded */
     private record Converted(Value value, long size) {}
@@ -109,7 +113,7 @@ public final class YamlFile {
         int events = 0;
         int depth = 0;
         try {
-            for (Event event : new Parse(LoadSettings.builder().build()).parseString(text)) {
+            for (Event event : new Parse(LoadSettings.builder().build()).parseString(withoutTabs(text))) {
                 depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
                 if (++events > MAX_REQUEST_EVENTS || depth > MAX_REQUEST_DEPTH) {
                     problems.add(
@@ -141,7 +145,7 @@ public final class YamlFile {
                 .build();
         try {
             Value document =
-                    new Compose(settings).composeString(text).map(this::value).orElse(null);
+                    new Compose(settings).composeString(withoutTabs(text)).map(this::value).orElse(null);
             if (repeated <= MAX_REPEATED) {
                 return document;
             }
@@ -154,6 +158,11 @@ public final class YamlFile {
                     Location.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
         }
         return null;
+    }
+
+    /** JSON may be indented with tabs, which the parser refuses. It cannot have them inside its strings. */
+    private static String withoutTabs(String text) {
+        return JSON_START.matcher(text).lookingAt() ? text.replace('\t', ' ') : text;
     }
 
     private String reason(MarkedYamlEngineException broken) {
@@ -176,9 +185,15 @@ public final class YamlFile {
         converted.put(node, Optional.empty());
         long before = size;
         size += VALUE_SIZE;
-        Value value = convert(node);
+        Value value = withLocalTag(node, convert(node));
         converted.put(node, Optional.of(new Converted(value, size - before)));
         return value;
+    }
+
+    /** Reads an application's own tag as a key, so that {@code !Ref a} becomes <code>{"!Ref": a}</code>. */
+    private static Value withLocalTag(Node node, Value value) {
+        String tag = node.getTag().getValue();
+        return tag.startsWith("!") ? Value.of(value.location(), Map.of(tag, value)) : value;
     }
 
     private Value repeat(Converted anchor) {

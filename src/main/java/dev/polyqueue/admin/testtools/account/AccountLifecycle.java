@@ -16,6 +16,8 @@ import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.provisioning.TemplateConverter.Converted;
+import dev.polyqueue.provisioning.UploadedFile;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -77,26 +79,28 @@ final class AccountLifecycle {
         this.database = database;
     }
 
+    /** @param templates those among the files that were applied to the accounts */
+    record Declared(TestAccounts accounts, List<Converted> templates) {}
+
     /** Creates a temporary account with the queues from the server's queue files and from the given one. */
-    TestAccounts create(String queueFile) {
+    Declared create(UploadedFile queueFile) {
         TestAccounts account =
                 new TestAccounts(Set.of(Long.toString(random.nextLong(FIRST_NUMBER, 10 * FIRST_NUMBER))));
         journal.reset(account.names()); // earlier requests to the default account are not this test's
-        database.run(() -> {
+        return database.call(() -> {
             try {
-                provisioner.declare(account, queueFile, true);
+                return new Declared(account, provisioner.declare(account, queueFile, true));
             } catch (InvalidRequestException invalid) {
                 store.delete(account.name());
                 provisioner.forget(account);
                 throw invalid;
             }
         });
-        return account;
     }
 
     /** Applies a queue file to existing accounts. */
-    void declare(TestAccounts accounts, String queueFile) {
-        database.run(() -> provisioner.declare(accounts, queueFile, false));
+    Declared declare(TestAccounts accounts, UploadedFile queueFile) {
+        return new Declared(accounts, database.call(() -> provisioner.declare(accounts, queueFile, false)));
     }
 
     /**

@@ -4,13 +4,21 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.engine.testtools.TestAccountService;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
+import dev.polyqueue.provisioning.DeclaredQueues.Contents;
 import dev.polyqueue.provisioning.DeclaredQueues;
+import dev.polyqueue.provisioning.TemplateConverter.Converted;
+import dev.polyqueue.provisioning.TemplateResource;
+import dev.polyqueue.provisioning.UploadedFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Applies queue files to accounts. An account that a test has created, or declared queues in, also gets the queues that
@@ -18,7 +26,9 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @ConditionalOnTestTools
-final class AccountProvisioner {
+public final class AccountProvisioner {
+
+    private static final TypeReference<List<TemplateResource>> RESOURCES = new TypeReference<>() {};
 
     private final DeclaredQueues files;
     private final TestAccountService store;
@@ -33,11 +43,12 @@ final class AccountProvisioner {
      * one.
      *
      * @param temporary whether a new account is deleted once it is no longer used
+     * @return the templates among all these files
      * @throws InvalidRequestException if the queue file is invalid
      */
-    void declare(TestAccounts accounts, String text, boolean temporary) {
+    List<Converted> declare(TestAccounts accounts, UploadedFile file, boolean temporary) {
         AccountMapping mapping = accounts.isDefault() ? defaultsAmong(accounts.names()) : into(accounts.name());
-        List<Declarations> own = files.of(text, (declared, isDefault) -> {
+        Contents own = files.of(file, (declared, isDefault) -> {
             String account = mapping.accountFor(declared, isDefault);
             if (account == null) {
                 throw new InvalidRequestException("The declared queues are created in account " + accounts.name()
@@ -45,28 +56,59 @@ final class AccountProvisioner {
             }
             return account;
         });
+        String text = queueFile(file, own);
+        String resources = JsonMapper.shared().writeValueAsString(own.resources());
         if (temporary) {
-            store.declare(accounts.name(), text, true); // first, so that it is cleaned up even if the rest fails
+            store.declare(accounts.name(), text, resources, true); // first, so that it is cleaned up even if the rest fails
         }
-        List<Declarations> ofServer = ofServer(accounts.names());
+        Contents ofServer = files.ofServer(mapping(accounts));
+        List<Declarations> missing = new ArrayList<>(ofServer.declarations());
         if (!accounts.isDefault()) {
-            ofServer.addAll(0, copiesFor(accounts.name()));
+            missing.addAll(ofServer(accounts.names()));
         }
-        files.createMissing(ofServer);
-        files.apply(own);
+        files.createMissing(missing);
+        files.apply(own.declarations());
         if (!temporary) {
-            store.declare(accounts.name(), text, false);
+            store.declare(accounts.name(), text, resources, false);
         }
+        return Stream.concat(ofServer.templates().stream(), own.templates().stream())
+                .toList();
+    }
+
+    /** The text to store. For a template, that is its conversion, which each reset reads much faster. */
+    private static String queueFile(UploadedFile file, Contents contents) {
+        String text = contents.templates().isEmpty()
+                ? file.text()
+                : JsonMapper.shared().writeValueAsString(contents.templates().get(0).queueFile().plain());
+        if (text.length() > YamlFile.MAX_REQUEST_CHARS) {
+            throw new InvalidRequestException(file.name() + " expands to too much data");
+        }
+        return text;
+    }
+
+    /** The resources of the templates that were applied to the accounts: a test's own first, and then the server's. */
+    public List<TemplateResource> templateResources(Set<String> names) {
+        TestAccounts accounts = new TestAccounts(names);
+        List<TemplateResource> resources = new ArrayList<>();
+        store.templateResources(accounts.name())
+                .ifPresent(json -> resources.addAll(JsonMapper.shared().readValue(json, RESOURCES)));
+        resources.addAll(files.resourcesOfServer(mapping(accounts)));
+        return resources;
+    }
+
+    /** Selects what the server's files declare for the default accounts, and copies it to any other account. */
+    private static AccountMapping mapping(TestAccounts accounts) {
+        return accounts.isDefault() ? declaredFor(accounts.names()) : copiesFor(accounts.name());
     }
 
     /** Recreates the declared queues, consumer groups, topics and subscriptions that have been deleted. */
     void createMissing(Set<String> accounts) {
         List<Declarations> declared = ofServer(accounts);
-        store.queues(TestAccounts.DEFAULT).ifPresent(text -> declared.addAll(files.of(text, defaultsAmong(accounts))));
+        store.queues(TestAccounts.DEFAULT).ifPresent(text -> declared.addAll(read(text, defaultsAmong(accounts))));
         for (String account : accounts) {
             store.queues(account).ifPresent(text -> {
-                declared.addAll(0, copiesFor(account));
-                declared.addAll(files.of(text, into(account)));
+                declared.addAll(0, files.ofServer(copiesFor(account)).declarations());
+                declared.addAll(read(text, into(account)));
             });
         }
         files.createMissing(declared);
@@ -82,11 +124,19 @@ final class AccountProvisioner {
 
     /** The declarations that the server's own queue files make for these accounts. */
     private List<Declarations> ofServer(Set<String> accounts) {
-        return new ArrayList<>(files.ofServer((declared, isDefault) -> accounts.contains(declared) ? declared : null));
+        return new ArrayList<>(files.ofServer(declaredFor(accounts)).declarations());
     }
 
-    private List<Declarations> copiesFor(String account) {
-        return files.ofServer((declared, isDefault) -> isDefault ? account : null);
+    private List<Declarations> read(String text, AccountMapping accounts) {
+        return files.of(UploadedFile.of(text), accounts).declarations();
+    }
+
+    private static AccountMapping declaredFor(Set<String> accounts) {
+        return (declared, isDefault) -> accounts.contains(declared) ? declared : null;
+    }
+
+    private static AccountMapping copiesFor(String account) {
+        return (declared, isDefault) -> isDefault ? account : null;
     }
 
     private static AccountMapping defaultsAmong(Set<String> accounts) {

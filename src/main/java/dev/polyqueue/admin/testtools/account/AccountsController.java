@@ -6,17 +6,28 @@ import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.account.AccountLifecycle.Declared;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.QueueAdminAdapter.ConsumerGroupActions;
+import dev.polyqueue.api.TopicAdminAdapter;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.engine.topic.Topic;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.provisioning.TemplateConverter.Converted;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
+import dev.polyqueue.provisioning.TemplateResource;
+import dev.polyqueue.provisioning.UploadedFile;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,10 +65,14 @@ class AccountsController {
     /** The server ignores a client's region, but the SDKs warn of one that they do not know. */
     private static final String OCI_REGION = "us-ashburn-1";
 
+    private static final int MAX_TOPICS = 10_000;
     private static final Pattern NUMBER = Pattern.compile("[0-9]{12}");
 
     private final AccountLifecycle lifecycle;
+    private final AccountProvisioner provisioner;
     private final QueueService queues;
+    private final TopicService topics;
+    private final List<TopicAdminAdapter> topicApis;
     private final ApiRegistry apis;
     private final AccountUsageTracker usageTracker;
     private final DatabaseBulkhead database;
@@ -67,19 +82,32 @@ class AccountsController {
 
     AccountsController(
             AccountLifecycle lifecycle,
+            AccountProvisioner provisioner,
             QueueService queues,
+ TopicService topics,
+ List<TopicAdminAdapter> topicApis,
             ApiRegistry apis,
             AccountUsageTracker usageTracker,
             DatabaseBulkhead database) {
         this.lifecycle = lifecycle;
+        this.provisioner = provisioner;
         this.queues = queues;
+ this.topics = topics;
+ this.topicApis = topicApis;
         this.apis = apis;
         this.usageTracker = usageTracker;
         this.database = database;
     }
 
-    /** @param queues the text of a queue file, in YAML or JSON */
-    record QueueDeclaration(@Nullable String queues) {}
+    /**
+     * @param queues the text of a queue file, or of a CloudFormation or SAM template, in YAML or JSON
+     * @param fileName what error messages call that text
+     * @param parameters values for the template's parameters and imports
+     */
+    record QueueDeclaration(
+            @Nullable String queues,
+            @Size(max = 1_000, message = "must not be longer than {max} characters") @Nullable String fileName,
+            @Nullable Map<String, @NotNull String> parameters) {}
 
     /**
      * An account and the credentials that select it. If keys are configured for an API, the key determines the account
@@ -89,6 +117,8 @@ class AccountsController {
      * @param region the region of its SQS queues if they share one; otherwise the default region for declared queues
      * @param accessKeyId for SQS and MNS
      * @param tenancyId for OCI Queue
+     * @param notes after a declaration, a line for each template that says what was loaded and what was skipped
+     * @param warnings after a declaration, the templates' warnings
      */
     record AccountView(
             String account,
@@ -96,7 +126,18 @@ class AccountsController {
             String accessKeyId,
             String secretAccessKey,
             String tenancyId,
-            List<AccountQueue> queues) {}
+            List<AccountQueue> queues,
+            List<AccountTopic> topics,
+            List<String> notes,
+            List<String> warnings) {}
+
+    /**
+     * A topic in an account.
+     *
+     * @param api {@code SNS} or {@code MNS}
+     * @param logicalIds as for a queue
+     */
+    record AccountTopic(String api, String name, String arn, List<String> logicalIds) {}
 
     /**
      * A queue in an account.
@@ -104,6 +145,7 @@ class AccountsController {
      * @param api {@code SQS}, {@code OCI} or {@code MNS}
      * @param url only for SQS
      * @param id the OCID, only for OCI Queue
+     * @param logicalIds its logical ID in a template, with and without the CDK's hash
      * @param consumerGroups only for an OCI queue that has consumer groups
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -112,6 +154,7 @@ class AccountsController {
             String name,
             @Nullable String url,
             @Nullable String id,
+            List<String> logicalIds,
             @Nullable List<AccountConsumerGroup> consumerGroups) {}
 
     /**
@@ -141,7 +184,7 @@ class AccountsController {
     @PostMapping("/accounts")
     @ResponseStatus(HttpStatus.CREATED)
     Callable<AccountView> createAccount(
-            @RequestBody(required = false) @Nullable QueueDeclaration body, HttpServletRequest request) {
+            @RequestBody(required = false) @Valid @Nullable QueueDeclaration body, HttpServletRequest request) {
         ApiRequest wire = wire(request);
         return () -> view(lifecycle.create(queueFile(body)), wire);
     }
@@ -156,14 +199,11 @@ class AccountsController {
     @PutMapping("/accounts/{account}")
     Callable<AccountView> declareQueues(
             @PathVariable String account,
-            @RequestBody(required = false) @Nullable QueueDeclaration body,
+            @RequestBody(required = false) @Valid @Nullable QueueDeclaration body,
             HttpServletRequest request) {
         TestAccounts accounts = named(account);
         ApiRequest wire = wire(request);
-        return () -> {
-            lifecycle.declare(accounts, queueFile(body));
-            return view(accounts, wire);
-        };
+        return () -> view(lifecycle.declare(accounts, queueFile(body)), wire);
     }
 
     /**
@@ -175,7 +215,7 @@ class AccountsController {
     Callable<AccountView> getAccount(@PathVariable String account, HttpServletRequest request) {
         TestAccounts accounts = named(account);
         ApiRequest wire = wire(request);
-        return () -> view(accounts, wire);
+        return () -> view(new Declared(accounts, List.of()), wire);
     }
 
     /**
@@ -241,11 +281,12 @@ class AccountsController {
         return accounts;
     }
 
-    private AccountView view(TestAccounts accounts, ApiRequest request) {
-        return database.call(() -> read(accounts, request));
+    private AccountView view(Declared declared, ApiRequest request) {
+        return database.call(() -> read(declared.accounts(), declared.templates(), request));
     }
 
-    private AccountView read(TestAccounts accounts, ApiRequest request) {
+    private AccountView read(TestAccounts accounts, List<Converted> templates, ApiRequest request) {
+        List<TemplateResource> resources = provisioner.templateResources(accounts.names());
         String key = accessKey(accounts);
         List<Queue> existing = accounts.names().stream()
                 .flatMap(account -> queues.ofAccount(account).stream())
@@ -257,9 +298,39 @@ class AccountsController {
                         apis.queueName(queue),
                         apis.of(queue).queueUrl(queue, request),
                         apis.of(queue).queueId(queue),
+                        logicalIds(resources, Kind.QUEUE, queue.key().provider(), queue.key().name()),
                         consumerGroups(queue)))
                 .toList();
-        return new AccountView(accounts.name(), region(existing), key, ANY, Tenancies.named(key), all);
+        return new AccountView(
+                accounts.name(),
+                region(existing),
+                key,
+                ANY,
+                Tenancies.named(key),
+                all,
+                topics.search(accounts.names(), "", MAX_TOPICS).stream()
+                        .map(topic -> view(topic, resources))
+                        .toList(),
+                templates.stream().map(Converted::summary).toList(),
+                templates.stream().flatMap(each -> each.warnings().stream()).toList());
+    }
+
+    private AccountTopic view(Topic topic, List<TemplateResource> resources) {
+        Provider provider = topic.key().provider();
+        TopicAdminAdapter api = topicApis.stream()
+                .filter(each -> each.api() == provider.topicApi())
+                .findFirst()
+                .orElseThrow();
+        String name = topic.key().name();
+        return new AccountTopic(api.api().name(), name, api.arn(topic), logicalIds(resources, Kind.TOPIC, provider, name));
+    }
+
+    private static List<String> logicalIds(List<TemplateResource> resources, Kind kind, Provider provider, String name) {
+        return resources.stream()
+                .filter(resource -> provider == Provider.AWS && resource.kind() == kind && resource.name().equals(name))
+                .flatMap(resource -> resource.aliases().stream())
+                .distinct()
+                .toList();
     }
 
     private static String accessKey(TestAccounts accounts) {
@@ -287,8 +358,13 @@ class AccountsController {
         return regions.size() == 1 ? regions.get(0) : apis.of(Provider.AWS).defaultRegion();
     }
 
-    private static String queueFile(@Nullable QueueDeclaration body) {
-        return body == null || body.queues == null ? "" : body.queues;
+    private static UploadedFile queueFile(@Nullable QueueDeclaration body) {
+        return body == null || body.queues == null
+                ? UploadedFile.of("")
+                : new UploadedFile(
+                        Objects.requireNonNullElse(body.fileName, UploadedFile.UNNAMED),
+                        body.queues,
+                        Objects.requireNonNullElse(body.parameters, Map.of()));
     }
 
     private static ApiRequest wire(HttpServletRequest request) {

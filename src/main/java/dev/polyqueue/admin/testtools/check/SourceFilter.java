@@ -8,6 +8,7 @@ import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.api.aws.sns.PhoneNumbers;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +98,17 @@ record SourceFilter(
     /** Returns a copy without the consumer group and subscription. */
     SourceFilter whole() {
         return new SourceFilter(queue, null, topic, null, region, acceptsGroupName);
+    }
+
+    /** A subscription goes by the name of its queue or function. */
+    SourceFilter withPhysicalNames(LogicalIds ids) {
+        return new SourceFilter(
+                ids.nameOf(queue, Kind.QUEUE),
+                consumerGroup,
+                ids.nameOf(topic, Kind.TOPIC),
+                ids.nameOf(subscription, Kind.QUEUE, Kind.FUNCTION),
+                region,
+                acceptsGroupName);
     }
 
     SourceFilter acceptingGroupName() {

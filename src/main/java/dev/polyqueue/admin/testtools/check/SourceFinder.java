@@ -4,6 +4,7 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
+import dev.polyqueue.admin.testtools.account.AccountProvisioner;
 import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
@@ -17,6 +18,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -39,6 +41,7 @@ final class SourceFinder {
     private final TopicService topics;
     private final MessageService messages;
     private final SourceNameResolver names;
+    private final AccountProvisioner provisioner;
     private final DatabaseBulkhead database;
     private final Set<String> defaultAccounts;
 
@@ -47,12 +50,14 @@ final class SourceFinder {
             TopicService topics,
             MessageService messages,
             SourceNameResolver names,
+            AccountProvisioner provisioner,
             DatabaseBulkhead database,
             ApiRegistry apis) {
         this.queues = queues;
         this.topics = topics;
         this.messages = messages;
         this.names = names;
+        this.provisioner = provisioner;
         this.database = database;
         this.defaultAccounts = TestAccounts.defaultsOf(apis.all()).names();
     }
@@ -64,20 +69,25 @@ final class SourceFinder {
      */
     List<EventSource> find(Set<String> accounts, SourceFilter filter) {
         List<EventSource> all = existing(accounts, filter);
-        List<EventSource> found = selected(all, resolve(all, filter));
-        checkOneGroup(found, filter);
+        SourceFilter resolved = resolve(accounts, all, filter);
+        List<EventSource> found = selected(all, resolved);
+        checkOneGroup(found, resolved);
         checkUnique(found, filter.name());
         return found;
     }
 
     /**
-     * Lets the filter's queue name stand for a consumer group, unless a queue has that name.
+     * Lets the filter's names stand for a template's logical IDs, and its queue name for a consumer group, unless
+     * something has those names.
      */
     SourceFilter resolve(Set<String> accounts, SourceFilter filter) {
-        return filter.queue() == null ? filter : resolve(existing(accounts, filter), filter);
+        return filter.selectsAll() ? filter : resolve(accounts, existing(accounts, filter), filter);
     }
 
-    private SourceFilter resolve(List<EventSource> all, SourceFilter filter) {
+    private SourceFilter resolve(Set<String> accounts, List<EventSource> all, SourceFilter given) {
+        SourceFilter filter = given.selectsAll() || !selected(all, given).isEmpty()
+                ? given
+                : given.withPhysicalNames(logicalIds(accounts));
         String name = filter.queue();
         return name == null || all.stream().anyMatch(source -> names.isNamed(source, name))
                 ? filter
@@ -95,12 +105,12 @@ final class SourceFinder {
             return filter;
         }
         List<EventSource> all = existing(accounts, filter);
-        SourceFilter resolved = resolve(all, filter);
+        SourceFilter resolved = resolve(accounts, all, filter);
         List<EventSource> found = selected(all, resolved);
         if (found.isEmpty()) {
             return filter;
         }
-        checkOneGroup(found, filter);
+        checkOneGroup(found, resolved);
         EventSource first = found.get(0);
         String name = filter.name() == null ? null : names.name(first);
         String group = filter.consumerGroup() != null || resolved.acceptsGroupName()
@@ -158,6 +168,10 @@ final class SourceFinder {
         return other != null
                 ? queues.find(queue.key().sibling(other)).isPresent()
                 : in.consumerGroups().stream().anyMatch(consumerGroup -> queue.maxReceiveCount(consumerGroup) > 0);
+    }
+
+    LogicalIds logicalIds(Set<String> accounts) {
+        return new LogicalIds(provisioner.templateResources(accounts));
     }
 
     private List<EventSource> existing(Set<String> accounts, SourceFilter filter) {
@@ -233,7 +247,7 @@ final class SourceFinder {
             return new CheckFailedException(status, "UnknownQueue", text, accounts);
         }
         List<EventSource> all = existing(accounts, filter);
-        List<EventSource> parents = selected(all, resolve(all, filter).whole());
+        List<EventSource> parents = selected(all, resolve(accounts, all, filter).whole());
         String name = filter.name();
         boolean isTopic = filter.isAboutTopics();
         if (name != null && parents.isEmpty()) {
@@ -248,7 +262,11 @@ final class SourceFinder {
                     .toList();
             boolean meansGroup = FailureTexts.closest(name, known).isEmpty()
                     && FailureTexts.closest(name, groups).isPresent();
-            String text = missing(kind, name, where, meansGroup ? groups : known)
+            List<String> ids = logicalIds(accounts).all(isTopic ? Kind.TOPIC : Kind.QUEUE);
+            boolean meansId = FailureTexts.closest(name, known).isEmpty()
+                    && !ids.contains(name)
+                    && FailureTexts.closest(name, ids).isPresent();
+            String text = missing(kind, name, where, meansGroup ? groups : meansId ? ids : known)
                     + (isTopic ? "" : topicHint(accounts, name))
                     + elsewhere(accounts, filter.whole(), name);
             return new CheckFailedException(status, isTopic ? "UnknownTopic" : "UnknownQueue", text, accounts);

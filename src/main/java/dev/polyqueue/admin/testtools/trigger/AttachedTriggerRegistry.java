@@ -8,9 +8,11 @@ import dev.polyqueue.api.aws.lambda.mapping.MappingService;
 import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.push.HttpAddress;
+import java.util.UUID;
 import org.springframework.stereotype.Component;
 
 /** Attaches and removes the mappings whose function is a handler in a test. */
@@ -36,7 +38,23 @@ public final class AttachedTriggerRegistry {
      * if it has not, and with Lambda's error for an invalid member.
      */
     public EventSourceMapping attach(QueueKey queue, TriggerRequest request) {
-        String endpoint = request.endpoint();
+        checkReachable(request.endpoint());
+        return database.call(
+                () -> mappings.attach(queue, request.endpoint(), request.concurrency(), request.members()));
+    }
+
+    /** Like {@link #attach(QueueKey, TriggerRequest)}, for all triggers and subscriptions of a declared function. */
+    public UUID attach(FunctionKey function, TriggerRequest request) {
+        if (request.hasMembers()) {
+            throw new InvalidRequestException("The function " + function.name()
+                    + " takes its batch size, window, filters and partial failures from its template or queue file."
+                    + " To set them in the test, attach the handler to a queue instead");
+        }
+        checkReachable(request.endpoint());
+        return database.call(() -> mappings.attach(function, request.endpoint(), request.concurrency()));
+    }
+
+    private void checkReachable(String endpoint) {
         if (!EndpointResolver.isValid(endpoint) || !endpoint.endsWith(EndpointResolver.INVOCATIONS)) {
             throw new InvalidRequestException("endpoint must be an HTTP or HTTPS URL with a path that ends in "
                     + EndpointResolver.INVOCATIONS + " and no query string");
@@ -44,7 +62,6 @@ public final class AttachedTriggerRegistry {
         Futures.await(invoker.dryRun(endpoint)).ifPresent(reason -> {
             throw notReached(endpoint, reason);
         });
-        return database.call(() -> mappings.attach(queue, endpoint, request.concurrency(), request.members()));
     }
 
     private static InvalidRequestException notReached(String endpoint, String reason) {
@@ -60,6 +77,6 @@ public final class AttachedTriggerRegistry {
     public void detach(String id) {
         database.call(() -> mappings.detach(id))
                 .ifPresent(detached ->
-                        Futures.await(pollers.awaitStopped(detached.queue().account())));
+                        Futures.await(pollers.awaitStopped(detached.account())));
     }
 }

@@ -11,8 +11,10 @@ import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.function.EventSourceMapping;
+import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.platform.AccountWarningLog;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +32,7 @@ final class OrphanedTriggerReaper implements MappingObserver {
     private static final Duration GRACE = Duration.ofSeconds(3);
 
     private final MappingService mappings;
+    private final FunctionRegistry functions;
     private final EndpointResolver endpoints;
     private final Invoker invoker;
     private final AccountWarningLog warnings;
@@ -39,12 +42,14 @@ final class OrphanedTriggerReaper implements MappingObserver {
 
     OrphanedTriggerReaper(
             MappingService mappings,
+            FunctionRegistry functions,
             EndpointResolver endpoints,
             Invoker invoker,
             AccountWarningLog warnings,
             DatabaseBulkhead database,
             WorkerPool testToolsPool) {
         this.mappings = mappings;
+        this.functions = functions;
         this.endpoints = endpoints;
         this.invoker = invoker;
         this.warnings = warnings;
@@ -55,25 +60,25 @@ final class OrphanedTriggerReaper implements MappingObserver {
     /** If the removal fails, the mapping's next attempt starts another. */
     @Override
     public void invoked(EventSourceMapping mapping, Outcome.Kind outcome, String reason, int messages) {
-        if (!outcome.hasReachedFunction() && mapping.attached() && suspects.add(mapping.id())) {
-            var unused = pool.run(() -> removeIfGone(mapping))
-                    .whenComplete((done, failure) -> suspects.remove(mapping.id()));
+        UUID id = outcome.hasReachedFunction() ? null : functions.current().handlerId(mapping).orElse(null);
+        if (id != null && suspects.add(id)) {
+            var unused = pool.run(() -> removeIfGone(mapping, id)).whenComplete((done, failure) -> suspects.remove(id));
         }
     }
 
-    private void removeIfGone(EventSourceMapping mapping) {
+    private void removeIfGone(EventSourceMapping mapping, UUID id) {
         Deadline.after(GRACE).await();
         // A function that is gone has the default endpoint, which must get no dry run: it might run a function.
         database.call(() -> endpoints
                         .find(mapping.function())
                         .filter(endpoint ->
-                                mappings.find(mapping.id().toString()).isPresent()))
+                                functions.current().handlerId(mapping).equals(Optional.of(id))))
                 .flatMap(endpoint -> Futures.await(invoker.dryRun(endpoint.url().toString())))
-                .ifPresent(why -> database.run(() -> remove(mapping, why)));
+                .ifPresent(why -> database.run(() -> remove(mapping, id, why)));
     }
 
-    private void remove(EventSourceMapping mapping, String why) {
-        if (mappings.detach(mapping.id().toString()).isPresent()) {
+    private void remove(EventSourceMapping mapping, UUID id, String why) {
+        if (mappings.detach(id.toString()).isPresent()) {
             warnings.add(
                     mapping.queue().account(),
                     "A trigger on queue " + mapping.queue().name() + " was removed because its handler is gone: "

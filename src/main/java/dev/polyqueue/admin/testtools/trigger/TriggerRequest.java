@@ -7,6 +7,8 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -65,6 +67,11 @@ public record TriggerRequest(
     /** Limits the mapping's concurrent invocations. */
     record ScalingConfig(
             @JsonProperty("MaximumConcurrency") @Nullable Integer maximumConcurrency) {}
+
+    boolean hasMembers() {
+        return Stream.of(batchSize, windowSeconds, responseTypes, filterCriteria, scalingConfig)
+                .anyMatch(Objects::nonNull);
+    }
 
     MappingMembers members() {
         return new MappingMembers(

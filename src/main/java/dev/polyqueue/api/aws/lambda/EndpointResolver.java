@@ -75,6 +75,11 @@ public class EndpointResolver {
                         definition.allowEmptyAnswer()));
     }
 
+    /** Whether a file has declared the function, in which case it may lack an endpoint on purpose. */
+    public boolean isDeclared(FunctionKey function) {
+        return registry.current().byKey().containsKey(function);
+    }
+
     private Optional<String> url(FunctionKey function, FunctionDefinition definition) {
         return Optional.ofNullable(definition.endpoint())
                 .or(() -> Optional.ofNullable(settings.endpoint()))
@@ -92,9 +97,9 @@ public class EndpointResolver {
         }
         Map<String, Integer> byUrl = new HashMap<>();
         for (RemoteFunction function : functions.byKey().values()) {
-            Integer declared = function.definition().concurrency();
+            Integer declared = function.effectiveDefinition().concurrency();
             if (declared != null) {
-                url(function.key(), function.definition()).ifPresent(url -> byUrl.merge(url, declared, Math::min));
+                url(function.key(), function.effectiveDefinition()).ifPresent(url -> byUrl.merge(url, declared, Math::min));
             }
         }
         limits = new Limits(functions, byUrl);

@@ -83,6 +83,6 @@ class EndpointResolverTest {
     }
 
     private static RemoteFunction function(FunctionKey key, @Nullable String endpoint, @Nullable Integer concurrency) {
-        return new RemoteFunction(key, new FunctionDefinition(endpoint, concurrency, null, false), false);
+        return new RemoteFunction(key, new FunctionDefinition(endpoint, concurrency, null, false), false, null);
     }
 }

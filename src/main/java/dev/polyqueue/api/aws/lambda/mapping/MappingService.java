@@ -125,13 +125,25 @@ public class MappingService {
      */
     public EventSourceMapping attach(
             QueueKey source, String endpoint, @Nullable Integer concurrency, MappingMembers members) {
-        if (concurrency != null && (concurrency < 1 || concurrency > EndpointResolver.MAX_CONCURRENCY)) {
-            throw LambdaError.OUT_OF_RANGE.exception("concurrency", 1, EndpointResolver.MAX_CONCURRENCY, concurrency);
-        }
+        checkConcurrency(concurrency);
         FunctionKey function = new FunctionKey(source.account(), source.region(), "test-handler-" + UUID.randomUUID());
         MappingDefinition definition = define(source, FunctionArn.of(function), members);
         checkRoom(source.account());
         return functions.attach(source, new FunctionDefinition(endpoint, concurrency, null, false), definition);
+    }
+
+    /** Like {@link #attach(QueueKey, String, Integer, MappingMembers)}, in place of a declared function. */
+    public UUID attach(FunctionKey function, String endpoint, @Nullable Integer concurrency) {
+        checkConcurrency(concurrency);
+        RemoteFunction.Handler handler = new RemoteFunction.Handler(UUID.randomUUID(), endpoint, concurrency);
+        functions.setHandler(function, handler).orElseThrow(LambdaError.NOT_FOUND::exception);
+        return handler.id();
+    }
+
+    private static void checkConcurrency(@Nullable Integer concurrency) {
+        if (concurrency != null && (concurrency < 1 || concurrency > EndpointResolver.MAX_CONCURRENCY)) {
+            throw LambdaError.OUT_OF_RANGE.exception("concurrency", 1, EndpointResolver.MAX_CONCURRENCY, concurrency);
+        }
     }
 
     /** The longer of the timeouts with which a function was declared and created; null if it has neither. */
@@ -166,9 +178,15 @@ public class MappingService {
         }
     }
 
-    /** Removes what {@link #attach} has created, and returns it. Does nothing for any other ID. */
-    public Optional<EventSourceMapping> detach(String id) {
-        return find(id).filter(EventSourceMapping::attached).flatMap(mapping -> functions.deleteMapping(mapping.id()));
+    /** Removes a test's handler, and returns its function's key. Does nothing for any other ID. */
+    public Optional<FunctionKey> detach(String id) {
+        if (!ID.matcher(id).matches()) {
+            return Optional.empty();
+        }
+        return find(id).filter(EventSourceMapping::attached)
+                .flatMap(mapping -> functions.deleteMapping(mapping.id()))
+                .map(EventSourceMapping::function)
+                .or(() -> functions.removeHandler(UUID.fromString(id)).map(RemoteFunction::key));
     }
 
     private static MappingDefinition define(QueueKey source, FunctionArn function, MappingMembers members) {

@@ -132,7 +132,9 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
                 Optional<Endpoint> endpoint = endpoints.find(mapping.function());
                 if (endpoint.isPresent()) {
                     triggers.put(mapping.id(), new Trigger(mapping, endpoint.get()));
-                } else if (lacking.add(mapping.id()) && !withoutEndpoint.contains(mapping.id())) {
+                } else if (!functions.byKey().containsKey(mapping.function()) // a declared one waits for a handler
+                        && lacking.add(mapping.id())
+                        && !withoutEndpoint.contains(mapping.id())) {
                     log.warn(
                             "{} is not polling because the function has no endpoint. Set POLYQUEUE_LAMBDA_ENDPOINT",
                             MappingReporter.describe(mapping));

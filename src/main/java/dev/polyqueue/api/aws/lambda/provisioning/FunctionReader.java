@@ -69,6 +69,9 @@ record FunctionReader(AwsSettings aws, LambdaSettings settings, AccountMapping a
 
     private @Nullable String endpoint(Section section) {
         String endpoint = section.text(ENDPOINT);
+        if ("".equals(endpoint)) {
+            return null; // it waits for a test's handler, unless there is a default endpoint
+        }
         if (endpoint != null && !EndpointResolver.isValid(endpoint)) {
             problems.add(
                     section.location(ENDPOINT),

@@ -208,6 +208,10 @@ class SnsPushSender implements PushSender {
     private CompletableFuture<AttemptResult> invoke(Push push) {
         Endpoint endpoint =
                 functions.endpointOf(push.topic(), push.subscription()).orElse(null);
+        if (endpoint == null && functions.isDeclared(push.topic(), push.subscription())) {
+            return CompletableFuture.completedFuture(
+                    AttemptResult.discarded("The function has no endpoint, and no handler is attached"));
+        }
         if (endpoint == null) {
             return discard(push, FunctionDelivery.whyNoEndpoint(push.subscription()));
         }

@@ -41,9 +41,17 @@ public class FunctionDelivery {
 
     /** The endpoint of the function that the ARN names, in the topic's account and region; empty if it has none. */
     public Optional<Endpoint> endpointOf(Topic topic, Subscription subscription) {
+        return keyOf(topic, subscription).flatMap(endpoints::find);
+    }
+
+    /** See {@link EndpointResolver#isDeclared}. */
+    public boolean isDeclared(Topic topic, Subscription subscription) {
+        return keyOf(topic, subscription).filter(endpoints::isDeclared).isPresent();
+    }
+
+    private static Optional<FunctionKey> keyOf(Topic topic, Subscription subscription) {
         return functionOf(subscription)
-                .map(arn -> new FunctionKey(topic.account(), topic.key().region(), arn.name()))
-                .flatMap(endpoints::find);
+                .map(arn -> new FunctionKey(topic.account(), topic.key().region(), arn.name()));
     }
 
     /** Explains why {@link #endpointOf} finds nothing, in a sentence without a full stop. */

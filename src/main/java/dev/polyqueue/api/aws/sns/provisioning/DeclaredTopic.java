@@ -19,6 +19,7 @@ import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A topic that a queue file or a console request declares. It has passed the checks for a new topic.
@@ -37,6 +38,22 @@ record DeclaredTopic(
     @Override
     public String title() {
         return "SNS topic " + key.name();
+    }
+
+    /** Whether one of the two only adds subscriptions from another file, as one stack does to another's topic. */
+    boolean canMergeWith(DeclaredTopic other) {
+        return !location.file().equals(other.location.file()) && (onlySubscribes() || other.onlySubscribes());
+    }
+
+    private boolean onlySubscribes() {
+        return attributes.isEmpty() && tags.isEmpty() && !subscriptions.isEmpty();
+    }
+
+    DeclaredTopic mergeWith(DeclaredTopic other) {
+        DeclaredTopic main = onlySubscribes() ? other : this;
+        List<DeclaredSubscription> all = Stream.concat(subscriptions.stream(), other.subscriptions.stream())
+                .toList();
+        return new DeclaredTopic(main.location, key, main.attributes, main.tags, all);
     }
 
     /** The definition of a new topic without attributes and tags. */

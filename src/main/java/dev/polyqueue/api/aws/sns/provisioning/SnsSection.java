@@ -41,7 +41,10 @@ public final class SnsSection implements ApiSection {
         for (Value part : parts) {
             for (Value value : new Section(part, KEY, List.of(TOPICS), problems).items(TOPICS)) {
                 DeclaredTopic topic = TopicReader.read(value, settings, accounts, problems);
-                if (topic != null) {
+                DeclaredTopic first = topic == null ? null : topics.get(topic.key());
+                if (topic != null && first != null && first.canMergeWith(topic)) {
+                    topics.put(topic.key(), first.mergeWith(topic));
+                } else if (topic != null) {
                     String what = "the topic " + topic.key().name() + " in this account and region";
                     problems.addUnique(topics, topic.key(), topic, what);
                 }

@@ -50,7 +50,7 @@ final class QueuesSection {
         declared.values().forEach(this::convert);
         Location file = findings.location(null);
         Value queues = new Value.Items(file, List.copyOf(converted.values()));
-        return value(file, Map.of("sqs", Map.of("queues", queues)));
+        return Value.of(file, Map.of("sqs", Map.of("queues", queues)));
     }
 
     private Declaration read(String key) {
@@ -99,7 +99,7 @@ final class QueuesSection {
                 entries.put(forwarding.key(), destination);
             }
         });
-        converted.put(queue.name(), value(location(queue.config().root()), entries));
+        converted.put(queue.name(), Value.of(location(queue.config().root()), entries));
     }
 
     private static Map<String, Object> basics(String name, QueueKind kind) {
@@ -124,7 +124,7 @@ final class QueuesSection {
         references.computeIfAbsent(source.name(), first -> new ArrayList<>()).add(name);
         if (!declared.containsKey(name)) {
             warn(source, key, "refers to " + name + ", which is not declared; creating it with default settings");
-            converted.putIfAbsent(name, value(location(source.config().getValue(key)), basics(name, source.kind())));
+            converted.putIfAbsent(name, Value.of(location(source.config().getValue(key)), basics(name, source.kind())));
         }
         return name;
     }
@@ -155,15 +155,5 @@ final class QueuesSection {
 
     private Location location(ConfigValue value) {
         return findings.location(value.origin());
-    }
-
-    /** @param plain a map, a value that is already converted, or anything else as text */
-    private static Value value(Location location, Object plain) {
-        if (plain instanceof Map<?, ?> map) {
-            List<Value.Entry> entries = new ArrayList<>();
-            map.forEach((key, each) -> entries.add(new Value.Entry(location, key.toString(), value(location, each))));
-            return new Value.Entries(location, entries);
-        }
-        return plain instanceof Value value ? value : new Value.Scalar(location, plain.toString(), Value.Type.TEXT);
     }
 }

@@ -8,6 +8,7 @@ import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DeclaredQueues;
+import dev.polyqueue.provisioning.UploadedFile;
 import dev.polyqueue.security.keys.KeyRing;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.Slow;
@@ -212,11 +213,11 @@ class RevokedRightsIT {
         assertThat(canReceive(source)).isTrue();
 
         DeclaredQueues files = server.bean(DeclaredQueues.class);
-        files.apply(files.of("""
+        files.apply(files.of(UploadedFile.of("""
                 sqs:
                   queues:
                     - {name: %1$s-source, region: %2$s, deadLetterQueue: {name: %1$s-source-dead, maxReceiveCount: 1}}
-                """.formatted(name, Sns.REGION), AccountMapping.AS_DECLARED));
+                """.formatted(name, Sns.REGION)), AccountMapping.AS_DECLARED).declarations());
 
         assertThat(canReceive(source)).isFalse();
         assertThat(canReceive(source + "-dead")).isTrue();

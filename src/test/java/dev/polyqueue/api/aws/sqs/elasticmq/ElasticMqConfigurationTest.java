@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.sqs.elasticmq;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.api.aws.cloudformation.CloudFormationConverter;
 import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.yaml.Value;
@@ -45,7 +46,7 @@ class ElasticMqConfigurationTest {
         GenericApplicationContext context = new GenericApplicationContext();
         context.setEnvironment(environment);
         Map<String, Value> converted = ElasticMqConfiguration.apply(context, warnings::add);
-        new QueueFiles(List.of(new SqsSection()), converted).initialize(context);
+        new QueueFiles(List.of(new SqsSection()), new CloudFormationConverter(), converted).initialize(context);
         JsonNode files = JsonMapper.shared()
                 .valueToTree(converted.values().stream().map(Value::plain).toList());
         return files.at("/0/sqs/queues");

@@ -103,6 +103,6 @@ class QueueUrlTest {
     }
 
     private static AwsSettings settings(@Nullable String base) {
-        return new AwsSettings("us-east-1", false, false, "000000000000", base, List.of("*"), List.of());
+        return new AwsSettings("us-east-1", false, false, "000000000000", base, List.of("*"), "", List.of());
     }
 }

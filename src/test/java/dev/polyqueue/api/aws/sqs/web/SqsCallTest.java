@@ -103,12 +103,12 @@ class SqsCallTest {
         authorize("AWS4-HMAC-SHA256 Credential=x/20261130/elasticmq/sqs/aws4_request, SignedHeaders=host, Signature=0");
         assertThat(call().region()).isEqualTo("elasticmq");
 
-        settings = new AwsSettings("eu-west-1", true, false, "000000000000", null, List.of("*"), List.of());
+        settings = new AwsSettings("eu-west-1", true, false, "000000000000", null, List.of("*"), "", List.of());
         assertThat(call().region()).isEqualTo("eu-west-1");
     }
 
     private static AwsSettings settings(String region, String account) {
-        return new AwsSettings(region, false, false, account, null, List.of("*"), List.of());
+        return new AwsSettings(region, false, false, account, null, List.of("*"), "", List.of());
     }
 
     private void authorize(String value) {

@@ -1,0 +1,42 @@
+package dev.polyqueue.admin.testtools.check;
+
+import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.provisioning.TemplateResource;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Translates the logical IDs in an account's templates to physical names. */
+record LogicalIds(List<TemplateResource> resources) {
+
+    /** @throws InvalidRequestException if the ID fits several resources that differ only in the CDK's hash */
+    Optional<TemplateResource> find(String id, Kind... kinds) {
+        List<TemplateResource> found = of(kinds).filter(each -> each.aliases().contains(id)).toList();
+        List<String> ids = found.stream().map(TemplateResource::logicalId).distinct().toList();
+        if (ids.size() > 1 && !ids.contains(id)) {
+            throw new InvalidRequestException(
+                    id + " is short for " + FailureTexts.list(ids) + ". Use one of these logical IDs");
+        }
+        return found.stream()
+                .filter(each -> ids.size() == 1 || each.logicalId().equals(id))
+                .findFirst();
+    }
+
+    /** The physical name that belongs to a logical ID. Any other text is returned as it is. */
+    @Nullable
+    String nameOf(@Nullable String id, Kind... kinds) {
+        return id == null ? null : find(id, kinds).map(TemplateResource::name).orElse(id);
+    }
+
+    /** The logical IDs in their shortest form, for suggestions. */
+    List<String> all(Kind kind) {
+        return of(kind).map(each -> each.aliases().get(each.aliases().size() - 1)).toList();
+    }
+
+    Stream<TemplateResource> of(Kind... kinds) {
+        return resources.stream().filter(each -> List.of(kinds).contains(each.kind()));
+    }
+}

@@ -1,0 +1,389 @@
+package dev.polyqueue.api.aws.cloudformation;
+
+import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
+
+import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.api.aws.cloudformation.TemplateException.Reason;
+import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.Value.Entries;
+import dev.polyqueue.platform.yaml.Value.Entry;
+import dev.polyqueue.platform.yaml.Value.Items;
+import dev.polyqueue.platform.yaml.Value.Scalar;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates intrinsic functions. Null stands for {@code AWS::NoValue} and for an absent value. All methods throw
+ * {@link TemplateException}.
+ */
+record Resolver(Template template, Mode mode) {
+
+    /** What to do about a value that only a deployment knows, unless the user has supplied it. */
+    enum Mode {
+        EXACT,
+        /** Invents the names and ARNs of resources that are not emulated. */
+        STAND_INS,
+        /** Invents everything. */
+        GUESSES
+    }
+
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^${}]*+)}");
+    private static final Pattern DYNAMIC_REFERENCE = Pattern.compile("\\{\\{resolve:([^{}]*+)}}");
+
+    /** Evaluates every function in a value, and leaves out the members that have no value. */
+    @Nullable
+    Value resolve(@Nullable Value value) {
+        Value top = evaluate(value);
+        if (top instanceof Entries mapping) {
+            List<Entry> entries = new ArrayList<>();
+            for (Entry entry : mapping.entries()) {
+                template.spend(entry.location(), entry.key().length());
+                Value member = resolve(entry.value());
+                if (member != null) {
+                    entries.add(new Entry(entry.location(), entry.key(), member));
+                }
+            }
+            return new Entries(top.location(), entries);
+        }
+        if (top instanceof Items list) {
+            List<Value> items = new ArrayList<>();
+            for (Value item : list.values()) {
+                Stream.ofNullable(resolve(item)).forEach(items::add);
+            }
+            return new Items(top.location(), items);
+        }
+        return top;
+    }
+
+    /** Evaluates a value if it is a function, but none of the functions inside the result. */
+    @Nullable
+    Value evaluate(@Nullable Value value) {
+        if (value == null) {
+            return null;
+        }
+        template.spend(value.location(), Value.text(value).length());
+        String function = functionOf(value);
+        Value result = function == null ? value : call(function, argumentOf(value), value.location());
+        if (result instanceof Scalar scalar && DYNAMIC_REFERENCE.matcher(scalar.text()).find()) {
+            Location at = value.location();
+            return replace(scalar.text(), DYNAMIC_REFERENCE, at, key -> external(key, "the value of " + key, at));
+        }
+        return result;
+    }
+
+    String text(Value value) {
+        if (evaluate(value) instanceof Scalar scalar) {
+            return scalar.type() == Value.Type.FLAG ? scalar.text().toLowerCase(Locale.ROOT) : scalar.text();
+        }
+        throw invalid(value.location(), "this must be a single value");
+    }
+
+    /** Like {@link #text}, but empty if there is no value. */
+    String optionalText(@Nullable Value value) {
+        Value result = evaluate(value);
+        return result == null ? "" : text(result);
+    }
+
+    /** The items of a list, which are not evaluated yet; none if there is no value. */
+    List<Value> items(@Nullable Value value) {
+        Value result = evaluate(value);
+        if (result instanceof Items list) {
+            return list.values();
+        }
+        if (result != null) {
+            throw invalid(result.location(), "this must be a list, not " + result.kind());
+        }
+        return List.of();
+    }
+
+    /** The long name of the function that a value calls; null if it is no call. */
+    static @Nullable String functionOf(Value value) {
+        if (!(value instanceof Entries mapping) || mapping.entries().size() != 1) {
+            return null;
+        }
+        String key = mapping.entries().get(0).key();
+        if (key.equals("Ref") || key.equals("!Ref")) {
+            return "Ref";
+        }
+        return key.startsWith("!") ? "Fn::" + key.substring(1) : key.startsWith("Fn::") ? key : null;
+    }
+
+    private static Value argumentOf(Value call) {
+        return ((Entries) call).entries().get(0).value();
+    }
+
+    private @Nullable Value call(String function, Value argument, Location at) {
+        return switch (function) {
+            case "Ref" -> ref(text(argument), at);
+            case "Fn::GetAtt" -> {
+                String path = argument instanceof Items ? join(".", argument, at) : text(argument);
+                yield Value.of(at, attribute(path, at));
+            }
+            case "Fn::Sub" -> sub(argument, at);
+            case "Fn::Join" -> {
+                List<Value> arguments = arguments(function, argument, 2);
+                yield Value.of(at, join(text(arguments.get(0)), arguments.get(1), at));
+            }
+            case "Fn::Select" -> select(arguments(function, argument, 2));
+            case "Fn::Split" -> {
+                List<Value> arguments = arguments(function, argument, 2);
+                yield split(text(arguments.get(1)), Pattern.quote(text(arguments.get(0))), at);
+            }
+            case "Fn::FindInMap" -> findInMap(arguments(function, argument, 3), at);
+            case "Fn::If" -> {
+                List<Value> arguments = arguments(function, argument, 3);
+                yield evaluate(arguments.get(template.condition(text(arguments.get(0)), at) ? 1 : 2));
+            }
+            case "Fn::ToJsonString" -> {
+                Value json = resolve(argument);
+                yield json == null ? null : Value.of(at, Json.write(json.plain()));
+            }
+            case "Fn::ImportValue" -> {
+                String name = text(argument);
+                yield Value.of(at, external(name, "the imported value " + name, at));
+            }
+            default ->
+                throw new TemplateException(
+                        Reason.MISSING, at, function + " is not supported here. Use a parameter instead");
+        };
+    }
+
+    private static List<Value> arguments(String function, Value argument, int count) {
+        if (argument instanceof Items list && list.values().size() >= count) {
+            return list.values();
+        }
+        throw invalid(argument.location(), function + " requires a list of " + count + " arguments");
+    }
+
+    /** Evaluates a condition. {@code Fn::And} and {@code Fn::Or} stop as soon as the result is certain. */
+    boolean test(Value value) {
+        template.spend(value.location(), 0);
+        String function = value.at("Condition") != null ? "Fn::Condition" : Objects.toString(functionOf(value));
+        return switch (function) {
+            case "Fn::Condition" -> template.condition(text(argumentOf(value)), value.location());
+            case "Fn::Not" -> !test(arguments(function, argumentOf(value), 1).get(0));
+            case "Fn::And" -> arguments(function, argumentOf(value), 2).stream().allMatch(this::test);
+            case "Fn::Or" -> arguments(function, argumentOf(value), 2).stream().anyMatch(this::test);
+            case "Fn::Equals" -> {
+                List<Value> sides = arguments(function, argumentOf(value), 2);
+                yield comparable(sides.get(0)).equals(comparable(sides.get(1)));
+            }
+            default -> Boolean.parseBoolean(text(value));
+        };
+    }
+
+    private Object comparable(Value value) {
+        Value result = evaluate(value);
+        return result instanceof Items list ? list.values().stream().map(this::text).toList() : optionalText(result);
+    }
+
+    private String join(String delimiter, Value list, Location at) {
+        List<String> parts = new ArrayList<>();
+        for (Value item : items(list)) {
+            Value part = evaluate(item);
+            if (part != null) {
+                template.spend(at, delimiter.length());
+                parts.add(text(part));
+            }
+        }
+        return String.join(delimiter, parts);
+    }
+
+    private Value split(String text, String delimiter, Location at) {
+        List<Value> parts = new ArrayList<>();
+        Matcher next = Pattern.compile(delimiter).matcher(text);
+        int start = 0;
+        for (; next.find(); start = next.end()) {
+            template.spend(at, (long) delimiter.length() * (next.end() - start));
+            parts.add(Value.of(at, text.substring(start, next.start())));
+        }
+        parts.add(Value.of(at, text.substring(start)));
+        return new Items(at, parts);
+    }
+
+    private @Nullable Value select(List<Value> arguments) {
+        String index = text(arguments.get(0));
+        List<Value> items = items(arguments.get(1));
+        if (!index.matches("[0-9]{1,9}") || Integer.parseInt(index) >= items.size()) {
+            throw invalid(
+                    arguments.get(0).location(), "Fn::Select has no item " + index + " in a list of " + items.size());
+        }
+        return evaluate(items.get(Integer.parseInt(index)));
+    }
+
+    private @Nullable Value findInMap(List<Value> arguments, Location at) {
+        List<String> keys = arguments.subList(0, 3).stream().map(this::text).toList();
+        Value found = template.at("Mappings");
+        for (String key : keys) {
+            template.spend(at, found instanceof Entries mapping ? mapping.entries().size() : 0);
+            found = found == null ? null : found.at(key);
+        }
+        if (found == null && arguments.size() > 3) {
+            return evaluate(arguments.get(3).at("DefaultValue"));
+        }
+        if (found == null) {
+            throw invalid(at, "Mappings has no value for " + String.join(" / ", keys));
+        }
+        Value value = found;
+        return (Value) template.once("the mapping " + keys, at, () -> Objects.requireNonNullElse(
+                template.exact.resolve(value), Value.of(at, "")));
+    }
+
+    private Value sub(Value argument, Location at) {
+        Value text = argument instanceof Items ? arguments("Fn::Sub", argument, 1).get(0) : argument;
+        Map<String, Value> variables =
+                Value.members(argument instanceof Items list && list.values().size() > 1 ? list.values().get(1) : null);
+        return replace(text(text), VARIABLE, at, written -> {
+            String name = written.strip();
+            if (name.startsWith("!")) {
+                return "${" + written.replaceFirst("!", "") + "}";
+            }
+            if (variables.containsKey(name)) {
+                return optionalText(variables.get(name));
+            }
+            return name.contains(".") ? attribute(name, at) : optionalText(ref(name, at));
+        });
+    }
+
+    private Value replace(String text, Pattern placeholder, Location at, Function<String, String> valueOf) {
+        return Value.of(at, placeholder.matcher(text).replaceAll(match -> {
+            String value = valueOf.apply(match.group(1));
+            template.spend(at, value.length());
+            return Matcher.quoteReplacement(value);
+        }));
+    }
+
+    private @Nullable Value ref(String name, Location at) {
+        Value parameter = template.parameters.get(name);
+        if (parameter != null) {
+            return parameter(name, parameter, at);
+        }
+        return switch (name) {
+            case "AWS::NoValue" -> null;
+            case "AWS::NotificationARNs" -> new Items(at, List.of());
+            case "AWS::AccountId" -> Value.of(at, template.account);
+            case "AWS::Region" -> Value.of(at, template.region);
+            case "AWS::Partition" -> Value.of(at, template.partition);
+            case "AWS::URLSuffix" -> Value.of(at, urlSuffix());
+            case "AWS::StackName" -> Value.of(at, stackName());
+            case "AWS::StackId" ->
+                Value.of(
+                        at,
+                        template.arn("cloudformation", "stack/" + stackName() + "/00000000-0000-0000-0000-000000000000"));
+            default -> Value.of(at, attribute(name, at));
+        };
+    }
+
+    private String stackName() {
+        return Objects.requireNonNullElse(template.supplied("AWS::StackName"), "stack");
+    }
+
+    private String urlSuffix() {
+        return template.partition.equals("aws-cn") ? "amazonaws.com.cn" : "amazonaws.com";
+    }
+
+    private Value parameter(String name, Value parameter, Location at) {
+        String type = Value.text(parameter.at("Type"));
+        Value fallback = parameter.at("Default");
+        String value = template.supplied(name);
+        if (type.startsWith("AWS::SSM::Parameter::Value")) { // its default is only a key in the Parameter Store
+            value = external(name, "the Parameter Store value " + name, at);
+        } else if (value == null && fallback == null) {
+            value = external(name, "the parameter " + name + ", which has no default,", at);
+        } else if (value != null) {
+            checkAllowed(name, value, parameter.at("AllowedValues"), type, at);
+        } else {
+            value = fallback instanceof Scalar && !Value.isNothing(fallback) ? text(fallback) : "";
+        }
+        return type.contains("List") ? split(value.strip(), " ?, ?", at) : Value.of(at, value);
+    }
+
+    private void checkAllowed(String name, String value, @Nullable Value allowedValues, String type, Location at) {
+        if (allowedValues instanceof Items list && !type.contains("List")) {
+            List<String> allowed = list.values().stream()
+                    .filter(Scalar.class::isInstance)
+                    .map(this::text)
+                    .toList();
+            if (!allowed.contains(value)) {
+                throw invalid(at, "the parameter " + name + " must be one of " + allowed + ", not " + value);
+            }
+        }
+    }
+
+    /** @param path a logical ID for what {@code Ref} returns, or a logical ID, a dot and an attribute's name */
+    private String attribute(String path, Location at) {
+        String[] parts = path.split("\\.", 2);
+        String attribute = parts.length == 1 ? "Ref" : parts[1];
+        Resource resource = template.resources.get(parts[0]);
+        if (resource == null && template.at("Transform") == null) { // a transform may add resources
+            throw invalid(at, "the template has no parameter or resource named " + parts[0]);
+        }
+        if (resource != null && resource.type().matches("AWS::Lambda::(Alias|Version)")) {
+            return (String) template.once("the function of " + resource.id(), at, () -> functionArn(resource));
+        }
+        if (resource == null || !resource.hasName()) {
+            return standIn(path, resource, attribute.endsWith("Arn"), at);
+        }
+        if (!template.exists(resource)) {
+            throw invalid(at, resource.id() + " does not exist, because its condition is false");
+        }
+        String name = template.name(resource);
+        return switch ((resource.isFunction() ? Resource.FUNCTION : resource.type()) + "." + attribute) {
+            case Resource.QUEUE + ".Ref", Resource.QUEUE + ".QueueUrl" ->
+                "https://sqs.%s.%s/%s/%s".formatted(template.region, urlSuffix(), template.account, name);
+            case Resource.QUEUE + ".Arn" -> template.arn("sqs", name).toString();
+            case Resource.TOPIC + ".Ref", Resource.TOPIC + ".TopicArn" -> template.arn("sns", name).toString();
+            case Resource.FUNCTION + ".Arn", Resource.FUNCTION + ".Alias", Resource.FUNCTION + ".Version" ->
+                template.arn("lambda", "function:" + name).toString();
+            case Resource.QUEUE + ".QueueName", Resource.TOPIC + ".TopicName", Resource.FUNCTION + ".Ref" -> name;
+            default -> throw invalid(at, resource.type() + " has no attribute " + attribute);
+        };
+    }
+
+    /** A function has only one version here, so its aliases and versions have its own ARN. */
+    private String functionArn(Resource version) {
+        String function = template.exact.optionalText(template.property(version, "FunctionName"));
+        return function.startsWith("arn:") ? function : template.arn("lambda", "function:" + function).toString();
+    }
+
+    private String standIn(String path, @Nullable Resource resource, boolean isArn, Location at) {
+        if (mode == Mode.EXACT || template.supplied(path) != null) {
+            return external(path, "the value of " + path + ", a resource that is not emulated,", at);
+        }
+        String id = path.split("\\.", 2)[0];
+        if (!isArn) {
+            return id;
+        }
+        // Resources that SAM adds, and the outputs of nested stacks, are mostly roles where an ARN is needed
+        String type = resource == null || path.contains(".Outputs.") ? "AWS::IAM::Role" : resource.type();
+        String[] words = (type + "::resource::resource").toLowerCase(Locale.ROOT).split("::", -1);
+        String region = words[1].equals("iam") ? "" : template.region;
+        return words[1].equals("s3")
+                ? "arn:" + template.partition + ":s3:::" + id.toLowerCase(Locale.ROOT)
+                : new Arn(template.partition, words[1], region, template.account, words[2] + "/" + id).toString();
+    }
+
+    /** A value from outside the template, which the user must supply under the key. */
+    private String external(String key, String what, Location at) {
+        String value = template.supplied(key);
+        if (value == null && mode != Mode.GUESSES) {
+            throw new TemplateException(
+                    Reason.MISSING,
+                    at,
+                    what + " is unknown. Set " + key
+                            + " in the test's template parameters, or start the server with POLYQUEUE_AWS_TEMPLATE_PARAMETERS="
+                            + key + "=<value>");
+        }
+        return value == null ? key : value;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.polyqueue.api.aws.cloudformation;
+
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the resources that would send to a template's queues and topics on AWS, but are not emulated. Many services can
+ * do that, so any resource counts that mentions an ARN or URL of theirs, except where it only reads or grants access.
+ *
+ * @param queues physical names, like {@code topics}
+ */
+record SourceScanner(Template template, Set<String> queues, Set<String> topics) {
+
+    private static final Pattern NEVER_SENDS = Pattern.compile(
+            "AWS::(SQS|SNS|IAM|KMS|SSM|ECS|ApplicationAutoScaling)::.*|.*(Permission|Policy|Dashboard|Connector)");
+    private static final Pattern ONLY_MENTIONS = Pattern.compile("Events|EventSourceArn|Source|Dimensions|Metrics|Tags"
+            + "|Environment(Variables)?|Policies|.*(PolicyDocument|Description)");
+
+    /** The end of an ARN, of a queue URL, or of an API Gateway integration's path. */
+    private static final Pattern ADDRESS = Pattern.compile("(:sns:[\\w-]{1,63}:)?[0-9]{12}[:/]([\\w-]++(\\.fifo)?)");
+
+    void warn(Problems warnings) {
+        for (Resource resource : template.resources.values()) {
+            Set<String> targets = new TreeSet<>();
+            Value properties = resource.body().at("Properties");
+            if (properties != null && !NEVER_SENDS.matcher(resource.type()).matches()) {
+                scan(properties, targets);
+            }
+            if (!targets.isEmpty() && template.mayExist(resource)) {
+                warnings.add(
+                        resource.location(),
+                        "on AWS, %s (%s) sends to %s. Polyqueue does not emulate that, so send those messages yourself"
+                                .formatted(resource.id(), resource.type(), String.join(" and ", targets)));
+            }
+        }
+    }
+
+    private void scan(Value written, Set<String> targets) {
+        Value value;
+        try {
+            value = template.guessing.evaluate(written);
+        } catch (TemplateException irrelevant) {
+            return; // nothing that is created depends on it
+        }
+        if (value instanceof Value.Entries mapping) {
+            mapping.entries().stream()
+                    .filter(entry -> !ONLY_MENTIONS.matcher(entry.key()).matches())
+                    .forEach(entry -> scan(entry.value(), targets));
+        } else if (value instanceof Value.Items list) {
+            list.values().forEach(item -> scan(item, targets));
+        } else {
+            ADDRESS.matcher(Value.text(value)).results().forEach(address -> {
+                boolean isTopic = address.group(1) != null;
+                if ((isTopic ? topics : queues).contains(address.group(2))) {
+                    targets.add((isTopic ? "the topic " : "the queue ") + address.group(2));
+                }
+            });
+        }
+    }
+}

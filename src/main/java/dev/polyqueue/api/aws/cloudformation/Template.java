@@ -1,0 +1,194 @@
+package dev.polyqueue.api.aws.cloudformation;
+
+import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
+
+import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
+import dev.polyqueue.api.aws.cloudformation.TemplateException.Reason;
+import dev.polyqueue.platform.http.TreeBudget;
+import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Value;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A template, as if it were deployed to an account. Names and conditions are resolved when they are first needed. */
+final class Template {
+
+    /** The characters that a template may expand to. Each value and each step counts as {@link #STEP_COST}. */
+    private static final long BUDGET = 10_000_000;
+
+    private static final int STEP_COST = 100;
+
+    /** How many names and conditions may depend on each other in a chain. */
+    private static final int MAX_CHAIN = 50;
+
+    /** The CDK ends each logical ID with a hash, which a shortened name keeps. */
+    private static final int HASH_LENGTH = 8;
+
+    final String account;
+    final String region;
+    final String partition;
+    final Map<String, Resource> resources = new LinkedHashMap<>();
+    final Map<String, Value> parameters;
+
+    /** Resolves the values that must be right. */
+    final Resolver exact = new Resolver(this, Mode.EXACT);
+
+    final Resolver withStandIns = new Resolver(this, Mode.STAND_INS);
+    final Resolver guessing = new Resolver(this, Mode.GUESSES);
+
+    /** The keys of the supplied values that were asked for. */
+    final Set<String> usedKeys = new HashSet<>();
+
+    private final Value document;
+    private final Map<String, String> supplied;
+    private final Map<String, Value> conditions;
+    private final Map<String, Object> resolved = new HashMap<>();
+    private final Set<String> resolving = new HashSet<>();
+    private long spent;
+
+    /** @param supplied values for parameters, and for whatever else only a deployment knows */
+    Template(Value document, String account, String region, Map<String, String> supplied) {
+        this.document = document;
+        this.account = account;
+        this.region = region;
+        this.partition = Arn.partitionOf(region);
+        this.supplied = supplied;
+        this.parameters = Value.members(document.at("Parameters"));
+        this.conditions = Value.members(document.at("Conditions"));
+        if (!(document.at("Resources") instanceof Value.Entries all)) {
+            throw invalid(document.location(), "a template requires a mapping of Resources");
+        }
+        for (Value.Entry entry : all.entries()) {
+            String type = entry.key().startsWith("Fn::") ? entry.key() : Value.text(entry.value().at("Type"));
+            if (type.isEmpty()) {
+                throw invalid(entry.location(), "the resource " + entry.key() + " requires a Type");
+            }
+            Resource resource = new Resource(entry.key(), type, entry.location(), entry.value());
+            resources.put(resource.id(), resource);
+            SamTransform.expand(resource).forEach(derived -> resources.put(derived.id(), derived));
+        }
+    }
+
+    @Nullable
+    Value at(String... path) {
+        return document.at(path);
+    }
+
+    @Nullable
+    String supplied(String key) {
+        usedKeys.add(key);
+        return supplied.get(key);
+    }
+
+    /** A property that is not resolved yet; null if it is absent. */
+    @Nullable
+    Value property(Resource resource, String name) {
+        Value properties = exact.evaluate(resource.body().at("Properties"));
+        Value value = properties == null ? null : properties.at(name);
+        return Value.isNothing(value) ? null : value;
+    }
+
+    /** What SAM's {@code Globals} set for a function's property; null if they do not apply. */
+    @Nullable
+    Value global(Resource function, String name) {
+        Value ignored = function.body().at("IgnoreGlobals");
+        boolean isIgnored = ignored instanceof Value.Items names
+                ? names.values().stream().map(Value::text).anyMatch(name::equals)
+                : ignored != null;
+        return function.type().equals(Resource.SAM_FUNCTION) && !isIgnored ? at("Globals", "Function", name) : null;
+    }
+
+    /** Whether a resource has no condition, or a true one. */
+    boolean exists(Resource resource) {
+        Value condition = resource.body().at("Condition");
+        return condition == null || condition(Value.text(condition), condition.location());
+    }
+
+    /** Like {@link #exists}, but true if the condition cannot be resolved. */
+    boolean mayExist(Resource resource) {
+        try {
+            return exists(resource);
+        } catch (TemplateException unknown) {
+            return true;
+        }
+    }
+
+    /** @param usedAt where an unknown name is reported */
+    boolean condition(String name, Location usedAt) {
+        Value definition = conditions.get(name);
+        if (definition == null) {
+            throw invalid(usedAt, "the template has no condition named " + name);
+        }
+        return (Boolean) once("the condition " + name, usedAt, () -> exact.test(definition));
+    }
+
+    /** The physical name of a queue, topic or function. Without one, it is named after its logical ID. */
+    String name(Resource resource) {
+        return (String) once("the name of " + resource.id(), resource.location(), () -> switch (resource.type()) {
+            case Resource.QUEUE -> name(resource, "QueueName", "FifoQueue", 80);
+            case Resource.TOPIC -> name(resource, "TopicName", "FifoTopic", 256);
+            default -> name(resource, "FunctionName", "", 64);
+        });
+    }
+
+    private String name(Resource resource, String property, String fifoProperty, int maxLength) {
+        String name = exact.optionalText(property(resource, property));
+        if (!name.isEmpty()) {
+            return name;
+        }
+        String suffix = Boolean.parseBoolean(exact.optionalText(property(resource, fifoProperty))) ? ".fifo" : "";
+        String id = resource.id();
+        int room = maxLength - suffix.length();
+        return id.length() <= room
+                ? id + suffix
+                : id.substring(0, room - HASH_LENGTH) + id.substring(id.length() - HASH_LENGTH) + suffix;
+    }
+
+    /** Remembers a result, and detects one that depends on itself. */
+    Object once(String what, Location location, Supplier<Object> resolve) {
+        Object result = resolved.get(what);
+        if (result != null) {
+            return result;
+        }
+        if (resolving.size() == MAX_CHAIN) {
+            throw invalid(location, what + " is at the end of a chain of more than " + MAX_CHAIN + " references");
+        }
+        if (!resolving.add(what)) {
+            throw invalid(location, what + " depends on itself");
+        }
+        try {
+            result = resolve.get();
+            resolved.put(what, result);
+            return result;
+        } finally {
+            resolving.remove(what);
+        }
+    }
+
+    /** Charges for a step and for the characters that it is about to produce. */
+    void spend(Location location, long characters) {
+        spent += STEP_COST + characters;
+        if (spent > BUDGET) {
+            throw new TemplateException(Reason.TOO_LARGE, location, "the template expands to too much data");
+        }
+        TreeBudget.reserve(1 + characters / STEP_COST);
+    }
+
+    Arn arn(String service, String resource) {
+        return new Arn(partition, service, region, account, resource);
+    }
+
+    List<Resource> ofType(String... types) {
+        List<String> wanted = List.of(types);
+        return resources.values().stream()
+                .filter(resource -> wanted.contains(resource.type()))
+                .toList();
+    }
+}

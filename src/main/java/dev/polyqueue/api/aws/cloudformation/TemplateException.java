@@ -1,0 +1,35 @@
+package dev.polyqueue.api.aws.cloudformation;
+
+import dev.polyqueue.platform.yaml.Location;
+
+/** Signals a value in a template that cannot be resolved. */
+final class TemplateException extends RuntimeException {
+
+    enum Reason {
+        /** Only a deployment knows the value, but the user can supply it. */
+        MISSING,
+        /** CloudFormation would refuse it too. */
+        INVALID,
+        /** The template has used up its budget, so nothing more can be resolved. */
+        TOO_LARGE
+    }
+
+    final Reason reason;
+    final transient Location location;
+
+    /** @param text what is wrong and how to fix it, without a full stop */
+    TemplateException(Reason reason, Location location, String text) {
+        super(text, null, false, false);
+        this.reason = reason;
+        this.location = location;
+    }
+
+    static TemplateException invalid(Location location, String text) {
+        return new TemplateException(Reason.INVALID, location, text);
+    }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
+}

@@ -1,0 +1,41 @@
+package dev.polyqueue.provisioning;
+
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
+import java.util.List;
+import java.util.Map;
+import org.springframework.core.env.Environment;
+
+/** Turns the templates that a team deploys into queue files. */
+public interface TemplateConverter {
+
+    /**
+     * Converts a template for the account that replaces the default one, and returns any other file as it is. Mistakes
+     * are added to the problems.
+     *
+     * @param parameters a test's values for the template's parameters, which override those in the settings
+     */
+    Converted convert(
+            Value file,
+            Map<String, String> parameters,
+            Environment environment,
+            AccountMapping accounts,
+            Problems problems);
+
+    /**
+     * A queue file, and what else the template had to say.
+     *
+     * @param summary one line that says what was loaded and what was skipped; empty if the file was no template
+     * @param warnings one line each, starting with the location
+     */
+    record Converted(Value queueFile, List<TemplateResource> resources, String summary, List<String> warnings) {
+
+        public static Converted unchanged(Value queueFile) {
+            return new Converted(queueFile, List.of(), "", List.of());
+        }
+
+        public boolean isTemplate() {
+            return !summary.isEmpty();
+        }
+    }
+}

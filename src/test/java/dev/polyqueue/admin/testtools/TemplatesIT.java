@@ -1,0 +1,248 @@
+package dev.polyqueue.admin.testtools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
+import dev.polyqueue.engine.function.FunctionKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.core.io.ClassPathResource;
+import software.amazon.awssdk.services.sns.SnsClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A test's account that is declared by a CloudFormation or SAM template. */
+class TemplatesIT {
+
+    private static final String SAM = """
+            Transform: AWS::Serverless-2016-10-31
+            Parameters:
+              Stage: {Type: String}
+            Globals:
+              Function: {Timeout: 1, Environment: {Variables: {TABLE: !ImportValue table}}}
+            Resources:
+              Events:
+                Type: AWS::SNS::Topic
+                Properties: {TopicName: !Sub 'events-${Stage}'}
+              Orders:
+                Type: AWS::SQS::Queue
+                Properties:
+                  QueueName: !Sub 'orders-${Stage}'
+                  VisibilityTimeout: 600
+                  RedrivePolicy: {deadLetterTargetArn: !GetAtt Dead.Arn, maxReceiveCount: 1}
+              Dead: {Type: AWS::SQS::Queue}
+              OrderEvents:
+                Type: AWS::SNS::Subscription
+                Properties:
+                  TopicArn: !Ref Events
+                  Protocol: sqs
+                  Endpoint: !GetAtt Orders.Arn
+                  RawMessageDelivery: true
+                  FilterPolicy: {kind: [order]}
+              OrdersPolicy:
+                Type: AWS::SQS::QueuePolicy
+                Properties:
+                  Queues: [!Ref Orders]
+                  PolicyDocument:
+                    Statement:
+                      - Effect: Allow
+                        Principal: {Service: sns.amazonaws.com}
+                        Action: sqs:SendMessage
+                        Resource: !GetAtt Orders.Arn
+              Billing:
+                Type: AWS::Serverless::Function
+                Properties:
+                  FunctionName: !Sub 'orders-${Stage}'
+                  Environment: {Variables: {QUEUE_URL: !Ref Dead, TOPIC: !Ref Events}}
+                  Events:
+                    Order:
+                      Type: SQS
+                      Properties:
+                        Queue: !GetAtt Orders.Arn
+                        BatchSize: 2
+                        FunctionResponseTypes: [ReportBatchItemFailures]
+              Audit:
+                Type: AWS::Serverless::Function
+                Properties: {Events: {All: {Type: SNS, Properties: {Topic: !Ref Events}}}}
+              Nightly: {Type: AWS::Events::Rule, Properties: {Targets: [{Arn: !GetAtt Orders.Arn}]}}
+            """;
+
+    private final FunctionEndpoint handler = new FunctionEndpoint();
+    private final TestAccount tools = TestAccount.shared();
+    private final SnsClient sns = Sns.client(TestServer.shared().url(), tools.number, "any", "us-east-1");
+
+    @AfterEach
+    void deleteAccount() {
+        tools.request("DELETE", "accounts/" + tools.number, "");
+        handler.close();
+        sns.close();
+        tools.sqs.close();
+    }
+
+    private Reply declare(String template, Map<String, String> parameters) {
+        String body = JsonMapper.shared()
+                .writeValueAsString(Map.of("queues", template, "fileName", "template.yaml", "parameters", parameters));
+        return tools.request("PUT", "accounts/" + tools.number, body);
+    }
+
+    private JsonNode load(String template) {
+        return ok(declare(template, Map.of("Stage", "test")));
+    }
+
+    private static JsonNode ok(Reply reply) {
+        assertThat(reply.status()).as("%s", reply).isBetween(200, 204);
+        return reply.body();
+    }
+
+    private JsonNode attach(String function) {
+        return ok(tools.post("queues/" + function + "/triggers", "{\"endpoint\":\"" + handler.url() + "\"}"));
+    }
+
+    private void publish(JsonNode account, String body, String kind) {
+        sns.publish(message -> message.topicArn(account.at("/topics/0/arn").asString())
+                .message(body)
+                .messageAttributes(Map.of("kind", Sns.attribute("String", kind))));
+    }
+
+    private void expect(String query) {
+        ok(tools.get("events?wait=60s&" + query));
+    }
+
+    @Test
+    void checksAndFaultsAcceptLogicalIdsAndAFunctionWithoutAHandlerConsumesNothing() {
+        JsonNode account = load(SAM);
+        publish(account, "an order", "order");
+        publish(account, "a refund", "refund");
+
+        assertThat(account.at("/notes/0").asString())
+                .isEqualTo("Loaded 2 queues, 1 topic, 2 subscriptions, 2 functions, 1 trigger from template.yaml."
+                        + " Skipped 1 AWS::Events::Rule");
+        assertThat(account.at("/warnings").toString()).contains("Nightly (AWS::Events::Rule) sends to the queue");
+        expect("queue=Orders&type=sent&exactly=1");
+        expect("topic=Events&subscription=Orders&type=skipped&exactly=1");
+        expect("queue=Orders&type=received&exactly=0&allowPending=true");
+        assertThat(ok(tools.get("warnings")).at("/warnings")).isEmpty();
+        assertThat(tools.receive("orders-test")).singleElement().returns("an order", each -> each.body());
+        ok(tools.get("requests?queue=Orders&action=ReceiveMessage&atLeast=1"));
+        tools.inject("{\"action\":\"SendMessage\",\"queue\":\"Orders\",\"error\":true}");
+        assertThat(tools.get("events?queue=Ordres&atLeast=1&wait=0s").toString()).contains("Did you mean Orders?");
+    }
+
+    @Test
+    void aHandlerRunsWithTheTemplatesSettingsAndOutlastsItsTimeout() {
+        load(SAM);
+        List.of("good", "bad", "third").forEach(body -> tools.send("orders-test", body));
+        handler.handling(invocation -> {
+            int bad = invocation.bodies().indexOf("bad");
+            return FunctionEndpoint.Answer.ok(
+                    bad < 0
+                            ? "null"
+                            : "{\"batchItemFailures\":[{\"itemIdentifier\":\"%s\"}]}"
+                                    .formatted(invocation.messageIds().get(bad)));
+        });
+
+        assertThat(attach("Billing").at("/functionName").asString()).isEqualTo("orders-test");
+
+        expect("queue=Orders&type=deleted&atLeast=2");
+        assertThat(handler.invocations()).extracting(each -> each.bodies().size()).containsExactlyInAnyOrder(2, 1);
+        ok(tools.post("clock/advance-until-dead-lettered", "{\"queue\":\"Orders\"}"));
+        expect("queue=Dead&type=sent&body=bad&exactly=1");
+        assertThat(TestServer.shared()
+                        .bean(EndpointResolver.class)
+                        .find(new FunctionKey(tools.number, "us-east-1", "orders-test")))
+                .hasValueSatisfying(endpoint -> assertThat(endpoint.timeout()).isEqualTo(EndpointResolver.MAX_TIMEOUT));
+    }
+
+    @Test
+    void aHandlerGetsItsFunctionsSnsEventsUntilItIsRemovedOrTheAccountIsReset() {
+        JsonNode account = load(SAM);
+        String id = attach("Audit").at("/id").asString();
+        publish(account, "first", "refund");
+        assertThat(handler.awaitInvocations(1).get(0).records().get(0).at("/Sns/Message").asString())
+                .isEqualTo("first");
+
+        ok(tools.request("DELETE", "triggers/" + id, ""));
+        attach("Billing");
+        tools.sqs.deleteQueue(queue -> queue.queueUrl(account.at("/queues/0/url").asString()));
+        ok(tools.post("reset", ""));
+        publish(account, "second", "order");
+
+        expect("queue=Orders&type=sent&exactly=1");
+        assertThat(handler.invocations()).hasSize(1);
+        assertThat(tools.receive("Dead")).as("the reset has created it again").isEmpty();
+    }
+
+    @Test
+    void aTestCannotOverrideTheSettingsOfAFunction() {
+        load(SAM);
+
+        assertThat(tools.post("queues/Billing/triggers", "{\"BatchSize\":1,\"endpoint\":\"" + handler.url() + "\"}")
+                        .toString())
+                .contains("status=400", "from its template");
+        assertThat(tools.post("queues/Biling/triggers", "{\"endpoint\":\"" + handler.url() + "\"}")
+                        .toString())
+                .contains("status=409", "Did you mean Billing?");
+    }
+
+    @Test
+    void anEnvironmentPointsToTheAccountAndExplainsWhatIsMissing() {
+        JsonNode account = load(SAM);
+
+        JsonNode environment = ok(tools.get("functions/Billing/environment"));
+
+        assertThat(environment.at("/variables/QUEUE_URL")).isEqualTo(account.at("/queues/0/url"));
+        assertThat(environment.at("/variables/TOPIC")).isEqualTo(account.at("/topics/0/arn"));
+        assertThat(environment.at("/unresolved/TABLE").asString()).startsWith("template.yaml:5:");
+        ok(declare(SAM, Map.of("Stage", "test", "table", "local")));
+        assertThat(ok(tools.get("functions/Billing/environment")).at("/variables/TABLE").asString())
+                .isEqualTo("local");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Timeout: 1,            | Timeout: 601,            | 44 | visibility timeout
+            VisibilityTimeout: 600 | VisibilityTimeout: 50000 | 14 | from 0 to 43200
+            BatchSize: 2           | BatchSize: 11            | 42 | batch window
+            {kind: [order]}        | {kind: order}            | 24 | FilterPolicy
+            'orders-${Stage}'      | 'orders-${Region}'       | 13 | Set Region
+            """)
+    void aTemplateThatCannotBeDeployedCreatesNothing(String right, String wrong, int line, String text) {
+        Reply refused = declare(SAM.replace(right, wrong), Map.of("Stage", "test"));
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.toString()).contains("template.yaml:" + line + ":", text);
+        assertThat(tools.sqs.listQueues().queueUrls()).isEmpty();
+        assertThat(sns.listTopics().topics()).isEmpty();
+    }
+
+    @Test
+    void aMistakeInAQueueFileNamesThatFile() {
+        assertThat(declare("sqs: {queues: [{nam: a}]}", Map.of()).toString()).contains("template.yaml:1:");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cdk.template.json, Orders, Billing", "serverless.template.json, OrdersQueue, BillingLambdaFunction"})
+    void generatedTemplatesLoadUnchanged(String file, String queue, String function) throws IOException {
+        JsonNode account = load(new ClassPathResource("templates/" + file).getContentAsString(StandardCharsets.UTF_8));
+        attach(function);
+
+        publish(account, "an order", "order");
+        publish(account, "a refund", "refund");
+
+        expect("queue=" + queue + "&type=deleted&exactly=1");
+        assertThat(handler.bodies()).containsExactly("an order");
+        String url = ok(tools.get("functions/" + function + "/environment")).at("/variables/INVOICES_URL").asString();
+        tools.sqs.sendMessage(invoice -> invoice.queueUrl(url).messageBody("an invoice"));
+        expect("queue=" + queue.replace("Orders", "Invoices") + "&type=sent&exactly=1");
+    }
+}

@@ -1,0 +1,322 @@
+package dev.polyqueue.api.aws.cloudformation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
+import dev.polyqueue.provisioning.TemplateConverter.Converted;
+import dev.polyqueue.provisioning.TemplateResource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.mock.env.MockEnvironment;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The rules by which a template becomes a queue file. */
+class CloudFormationConverterTest {
+
+    private static final String ACCOUNT = "111122223333";
+
+    /** Its line 2 names a queue. Nothing needs the parameter {@code Secret}, the condition {@code Odd} or the table. */
+    private static final String NAMED = """
+            Resources:
+              Q: {Type: AWS::SQS::Queue, Properties: {QueueName: %s}}
+              Other: {Type: AWS::SQS::Queue}
+              Absent: {Type: AWS::SQS::Queue, Condition: IsProd}
+              News: {Type: AWS::SNS::Topic, Properties: {TopicName: news}}
+              Table: {Type: AWS::DynamoDB::Table, Condition: Odd, Properties: {TableName: !ImportValue table}}
+            Parameters:
+              Stage: {Type: String, Default: dev, AllowedValues: [dev, prod]}
+              Teams: {Type: CommaDelimitedList, Default: "a, b"}
+              Flag: {Type: String, Default: True}
+              Secret: {Type: String}
+              Stored: {Type: 'AWS::SSM::Parameter::Value<String>', Default: /app/name}
+            Mappings:
+              Names: {dev: {queue: mapped}}
+            Conditions:
+              IsProd: !Equals [!Ref Stage, prod]
+              IsDev: !Not [{Condition: IsProd}]
+              Odd: !Equals [!Ref Secret, x]
+              Either: !Or [!And [!Condition IsDev, !Equals [!Ref Flag, "true"]], !Condition Odd]
+              Loop: !Not [!Condition Loop]
+            """;
+
+    private final MockEnvironment settings = new MockEnvironment();
+    private final Problems problems = new Problems();
+
+    private Converted convert(String text, Map<String, String> parameters) {
+        Value file = Objects.requireNonNull(new YamlFile("t.yaml", problems).read(text), problems.lines()::toString);
+        return new CloudFormationConverter()
+                .convert(file, parameters, settings, (declared, isDefault) -> ACCOUNT, problems);
+    }
+
+    private Converted load(String text) {
+        Converted converted = convert(text, Map.of());
+        assertThat(problems.lines()).isEmpty();
+        return converted;
+    }
+
+    private static JsonNode at(Converted converted, String pointer) {
+        return JsonMapper.shared().valueToTree(converted.queueFile().plain()).at(pointer);
+    }
+
+    private static String firstQueue(Converted converted) {
+        return at(converted, "/sqs/queues/0/name").asString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            !Ref Stage                                                    | dev
+            {Ref: 'AWS::AccountId'}                                       | 111122223333
+            !Sub '${AWS::StackName}-${AWS::Region}-${Other.QueueName}'    | stack-us-east-1-Other
+            !Sub ['${a}-${!b}', {a: !Ref Stage, unused: !Ref Secret}]     | dev-${b}
+            !GetAtt News.TopicName                                        | news
+            {'Fn::GetAtt': [Other, Arn]}                                  | arn:aws:sqs:us-east-1:111122223333:Other
+            !Join ['-', [a, !Ref 'AWS::NoValue', 1]]                      | a-1
+            !Join ['_', !Ref Teams]                                       | a_b
+            !Select [3, !Split ['/', !Ref Other]]                         | 111122223333
+            !Select ['0', [first, !Ref Secret]]                           | first
+            !FindInMap [Names, !Ref Stage, queue]                         | mapped
+            !FindInMap [Names, test, queue, {DefaultValue: fallback}]     | fallback
+            !If [IsProd, !Ref Secret, dev]                                | dev
+            !If [Either, a, b]                                            | a
+            !If [IsDev, !Ref 'AWS::NoValue', b]                           | Q
+            """)
+    void resolvesOnlyWhatAQueueNeeds(String expression, String name) {
+        assertThat(firstQueue(load(NAMED.formatted(expression)))).isEqualTo(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            !Ref Secret                        | Secret
+            !Ref Stored                        | Stored
+            !ImportValue shared:name           | shared:name
+            !GetAtt Table.Arn                  | Table.Arn
+            !Sub '{{resolve:ssm:/${Stage}/q}}' | ssm:/dev/q
+            """)
+    void aMissingValueIsReportedWithItsLineAndCanBeSupplied(String expression, String key) {
+        String template = NAMED.formatted(expression);
+        assertThat(firstQueue(convert(template, Map.of(key, "given")))).isEqualTo("given");
+        assertThat(problems.lines()).isEmpty();
+
+        assertThat(at(convert(template, Map.of()), "/sqs").isMissingNode()).isTrue();
+        assertThat(problems.lines())
+                .singleElement()
+                .asString()
+                .startsWith("t.yaml:2:")
+                .endsWith("POLYQUEUE_AWS_TEMPLATE_PARAMETERS=" + key + "=<value>");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            !Ref Stag                      | has no parameter or resource named Stag
+            !GetAtt Other.Url              | has no attribute Url
+            !GetAtt Absent.QueueName       | its condition is false
+            !GetAtt Q.QueueName            | the name of Q depends on itself
+            !If [Loop, a, b]               | the condition Loop depends on itself
+            !If [IsDev, a]                 | requires a list of 3 arguments
+            !Select [2, [a, b]]            | has no item 2
+            !FindInMap [Names, prod, a]    | no value for Names / prod / a
+            [a]                            | must be a single value
+            Other                          | the name Other is already used
+            a, VisibilityTimeOut: 5        | did you mean "VisibilityTimeout"?
+            a, copyTo: Other               | unknown key "copyTo"
+            """)
+    void whatCloudFormationRefusesIsRefused(String expression, String text) {
+        convert(NAMED.formatted(expression), Map.of());
+
+        assertThat(problems.lines()).singleElement().asString().contains(text);
+    }
+
+    @Test
+    void aTestsValuesOverrideTheSettingsWhichOverrideTheDefaults() {
+        settings.setProperty("polyqueue.aws.template-parameters", "Stage=prod Teams=x,y Secret=two words");
+        String template = NAMED.formatted("!Join ['-', [!Ref Stage, !Select [1, !Ref Teams], !Ref Secret]]");
+
+        assertThat(firstQueue(load(template))).isEqualTo("prod-y-two words");
+        Converted overridden = convert(template, Map.of("Secret", "s", "Stag", "typo"));
+        assertThat(firstQueue(overridden)).isEqualTo("prod-y-s");
+        assertThat(overridden.warnings()).containsExactly("t.yaml: the template has no parameter named Stag");
+        convert(template, Map.of("Stage", "prd"));
+        assertThat(problems.lines()).first().asString().contains("must be one of [dev, prod], not prd");
+    }
+
+    @Test
+    void aGeneratedNameFitsTheLimitAndKeepsTheHash() {
+        Converted converted = load("Resources: {%s1A2B3C4D: {Type: AWS::SQS::Queue, Properties: {FifoQueue: true}}}"
+                .formatted("Q".repeat(100)));
+
+        assertThat(firstQueue(converted)).hasSize(80).endsWith("Q1A2B3C4D.fifo");
+    }
+
+    @Test
+    void readsJsonWithTabsAndYamlWithMergeKeys() {
+        assertThat(firstQueue(load("\uFEFF{\n\t\"Resources\":\t{\n\t\t\"Q\": {\"Type\": \"AWS::SQS::Queue\"}\n\t}\n}")))
+                .isEqualTo("Q");
+        assertThat(at(load("""
+                        Resources:
+                          A: {Type: AWS::SQS::Queue, Properties: &shared {QueueName: a, DelaySeconds: 5}}
+                          B: {Type: AWS::SQS::Queue, Properties: {<<: *shared, QueueName: b}}
+                        """), "/sqs/queues/1/DelaySeconds").asInt()).isEqualTo(5);
+    }
+
+    @Test
+    void aMissingValueInATagOrPolicyOnlyWarnsAndNeverWidensAccess() {
+        String template = """
+                Resources:
+                  Role: {Type: AWS::IAM::Role}
+                  Q:
+                    Type: AWS::SQS::Queue
+                    Properties:
+                      KmsMasterKeyId: !ImportValue key
+                      Tags: [{Key: team, Value: !ImportValue team}, {Key: build, Value: 007}]
+                  P:
+                    Type: AWS::SQS::QueuePolicy
+                    Properties:
+                      Queues: [!Ref Q]
+                      PolicyDocument:
+                        Statement:
+                          - {Effect: Allow, Principal: {AWS: !GetAtt Role.Arn}}
+                          - {Effect: %s, Principal: {AWS: !ImportValue partner}}
+                """;
+
+        Converted allowing = load(template.formatted("Allow"));
+        assertThat(at(allowing, "/sqs/queues/0/tags")).hasToString("{\"build\":\"007\"}");
+        assertThat(at(allowing, "/sqs/queues/0/Policy/Statement").findValuesAsString("AWS"))
+                .containsExactly("arn:aws:iam::111122223333:role/Role");
+        assertThat(allowing.warnings())
+                .satisfiesExactly(
+                        tag -> assertThat(tag).startsWith("t.yaml:7:").contains("skipping a tag"),
+                        policy -> assertThat(policy).startsWith("t.yaml:15:").contains("partner"));
+        assertThat(at(load(template.formatted("Deny")), "/sqs/queues/0/Policy").isMissingNode())
+                .isTrue();
+    }
+
+    @Test
+    void namesEachSourceThatIsNotEmulatedButNothingThatOnlyWatches() {
+        Converted converted = load("""
+                Resources:
+                  Q: {Type: AWS::SQS::Queue, Properties: {QueueName: q}}
+                  T: {Type: AWS::SNS::Topic}
+                  Rule: {Type: AWS::Events::Rule, Properties: {Targets: [{Arn: !GetAtt Q.Arn}]}}
+                  Bucket:
+                    Type: AWS::S3::Bucket
+                    Properties:
+                      NotificationConfiguration:
+                        QueueConfigurations: [{Queue: !Sub 'arn:aws:sqs:${AWS::Region}:${AWS::AccountId}:q'}]
+                  Nested: {Type: AWS::CloudFormation::Stack, Properties: {Parameters: {Topic: !Ref T, A: !Ref Typo}}}
+                  Alarm: {Type: AWS::CloudWatch::Alarm, Properties: {Dimensions: [{Value: !GetAtt Q.QueueName}]}}
+                  Role: {Type: AWS::IAM::Role, Properties: {Policies: [{Resource: !GetAtt Q.Arn}]}}
+                  Stream:
+                    Type: AWS::Lambda::EventSourceMapping
+                    Properties: {EventSourceArn: !ImportValue stream, StartingPosition: LATEST, FunctionName: f}
+                """);
+
+        assertThat(converted.warnings())
+                .satisfiesExactly(
+                        rule -> assertThat(rule).contains("Rule (AWS::Events::Rule) sends to the queue q"),
+                        bucket -> assertThat(bucket).contains("Bucket (AWS::S3::Bucket) sends to the queue q"),
+                        stack -> assertThat(stack).contains("Nested", "the topic T"));
+        assertThat(converted.summary())
+                .startsWith("Loaded 1 queue, 1 topic from t.yaml. Skipped 1 AWS::CloudFormation::Stack, ");
+    }
+
+    @Test
+    void samEventsAndConnectorsBecomeWhatSamGenerates() {
+        Converted converted = load("""
+                Transform: AWS::Serverless-2016-10-31
+                Globals: {Function: {Timeout: 20, Environment: {Variables: {A: global, B: global}}}}
+                Resources:
+                  Audit: {Type: AWS::SQS::Queue}
+                  T:
+                    Type: AWS::SNS::Topic
+                    Connectors: {ToAudit: {Properties: {Destination: {Id: Audit}, Permissions: [Write]}}}
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties:
+                      Environment: {Variables: {B: !GetAtt FRole.Arn, C: !ImportValue c, D: !Ref 'AWS::NoValue'}}
+                      Events:
+                        News: {Type: SNS, Properties: {Topic: !Ref T, SqsSubscription: true}}
+                        Web: {Type: Api, Properties: {Path: !ImportValue path}}
+                  G:
+                    Type: AWS::Serverless::Function
+                    IgnoreGlobals: '*'
+                    Properties: {Events: {News: {Type: SNS, Properties: {Topic: !Ref T}}}}
+                """);
+
+        assertThat(at(converted, "/sqs/queues").findValuesAsString("name")).containsExactly("Audit", "FNewsQueue");
+        assertThat(at(converted, "/sqs/queues").findValuesAsString("aws:SourceArn"))
+                .containsExactly("arn:aws:sns:us-east-1:111122223333:T", "arn:aws:sns:us-east-1:111122223333:T");
+        assertThat(at(converted, "/sns").findValuesAsString("Protocol")).containsExactly("sqs", "lambda");
+        assertThat(at(converted, "/lambda").findValuesAsString("Timeout")).containsExactly("3", "20");
+        assertThat(at(converted, "/lambda").findValuesAsString("queue")).containsExactly("FNewsQueue");
+        TemplateResource function = converted.resources().get(0);
+        assertThat(function.environment()).isEqualTo(Map.of("A", "global", "B", "arn:aws:iam::111122223333:role/FRole"));
+        assertThat(function.unresolved()).containsOnlyKeys("C");
+        assertThat(converted.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Queue: !Ref Q                                  | must be the ARN of a queue
+            Queue: !GetAtt Q.Arn, StartingPosition: LATEST | unknown key "StartingPosition"
+            Queue: !ImportValue orders                     | the imported value orders is unknown
+            """)
+    void anEventThatCannotBeDeployedIsRefused(String properties, String text) {
+        convert("""
+                Resources:
+                  Q: {Type: AWS::SQS::Queue}
+                  F: {Type: AWS::Serverless::Function, Properties: {Events: {E: {Type: SQS, Properties: {%s}}}}}
+                """.formatted(properties), Map.of());
+
+        assertThat(problems.lines()).singleElement().asString().startsWith("t.yaml:3:").contains(text);
+    }
+
+    @Test
+    void serverlessYmlIsAnsweredWithTheCommandThatMakesATemplate() {
+        convert("service: shop\nprovider: {name: aws}\nresources: {Resources: {}}", Map.of());
+
+        assertThat(problems.lines()).singleElement().asString().contains("serverless package");
+    }
+
+    private static String lines(int count, IntFunction<String> line) {
+        return IntStream.range(0, count).mapToObj(line).collect(Collectors.joining("\n"));
+    }
+
+    private static String queues(int count, String name) {
+        return "Resources:\n" + lines(count, n -> "  Q%d: {Type: AWS::SQS::Queue, Properties: {QueueName: %s}}"
+                        .formatted(n, name.replace("NEXT", "Q" + (n + 1))))
+                + "\n  Q" + count + ": {Type: AWS::SQS::Queue}";
+    }
+
+    static Stream<String> explosions() {
+        String large = "x".repeat(100_000);
+        return Stream.of(
+                queues(40, "!Sub '${NEXT.QueueName}${NEXT.QueueName}'"),
+                queues(40, "!Join ['', [!GetAtt NEXT.QueueName, !GetAtt NEXT.QueueName]]"),
+                queues(2_000, "!GetAtt NEXT.QueueName"),
+                queues(1, "!Join [" + large + ", !Split [x, " + large + "]]"),
+                queues(1, "!Join [" + large + ", [" + "a,".repeat(5_000) + "a]]"),
+                queues(1, "!Sub ['${a}${a}', {a: ".repeat(60) + "x" + "}]".repeat(60)),
+                queues(1, "!FindInMap [M, a, b]") + "\nMappings: {M: {a: {b: !FindInMap [M, a, b]}}}");
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("explosions")
+    void growthAndCyclesAreBounded(String template) {
+        convert(template, Map.of());
+
+        assertThat(List.of("expands to too much data", "chain of more than", "depends on itself"))
+                .anyMatch(problems.lines().toString()::contains);
+    }
+}
