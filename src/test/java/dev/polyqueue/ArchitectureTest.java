@@ -458,6 +458,7 @@ class ArchitectureTest {
                     "platform.database.DatabaseStatistics",
                     "api.oci.resource.DefinedTags",
                     "api.oci.resource.DeletedResourceFinder",
+                    "admin.testtools.account.AccountProvisioner",
                     "api.openapi.Supplement",
                     // Streams with other syntax rules
                     "api.aws.filter.Element",
