@@ -12,6 +12,8 @@ services:
     environment:
       # The default endpoint for Lambda functions, passed through from your shell if it is set
       POLYQUEUE_LAMBDA_ENDPOINT:
+      # The values for a template's parameters, passed through in the same way
+      POLYQUEUE_AWS_TEMPLATE_PARAMETERS:
       # The image is lenient for those who come from other emulators. The jar is not
       POLYQUEUE_AWS_LENIENT: "false"
       POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}

@@ -32,6 +32,8 @@ services:
       # The image is lenient for those who come from other emulators. The jar is not
       POLYQUEUE_AWS_LENIENT: "false"
       POLYQUEUE_QUEUES: optional:/mnt/${POLYQUEUE_QUEUES:-none}
+      # The values for a template's parameters, passed through from your shell if they are set
+      POLYQUEUE_AWS_TEMPLATE_PARAMETERS:
     secrets:
       - source: queues
         target: /mnt/${POLYQUEUE_QUEUES:-unused}

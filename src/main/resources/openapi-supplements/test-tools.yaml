@@ -34,7 +34,7 @@ operations:
       queue:
         in: query
         description: >-
-          The queue's name, URL, ARN or OCID. If more than one queue has that name, append `@` and the region or
+          The queue's name, logical ID, URL, ARN or OCID. If more than one queue has that name, append `@` and the region or
           compartment. If no queue has that name, `billing` refers to the OCI consumer group named `billing`, and
           `billing-dlq` to the group's dead-letter queue
         schema: {type: string}
@@ -122,6 +122,8 @@ operations:
           FilterCriteria: {Filters: [{Pattern: {body: {kind: [order]}}}]}
       refusedWithoutEndpoint: {value: {BatchSize: 5}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  getFunctionEnvironment:
+    parameters: {function: {example: Billing}, account: {example: '100000000003'}}
   removeTrigger:
     parameters: {id: {example: 6a1d0c52-0000-4000-8000-000000000000}}
   getClock:
@@ -146,6 +148,11 @@ operations:
     parameters: {account: null}
     examples:
       withQueues: {value: {queues: 'sqs: {queues: [{name: orders, VisibilityTimeout: 60}]}'}}
+      withATemplate:
+        value:
+          queues: 'Resources: {Orders: {Type: AWS::SQS::Queue, Properties: {QueueName: !ImportValue orders}}}'
+          fileName: template.yaml
+          parameters: {orders: orders-test}
       refusedWithTypo: {value: {queues: 'sqs: {queues: [{nane: orders}]}'}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   declareQueues:

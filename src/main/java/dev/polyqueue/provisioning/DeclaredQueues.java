@@ -42,7 +42,12 @@ public final class DeclaredQueues {
     private volatile List<Value> leaseFiles = List.of();
 
     /** @param files the content of the server's queue files */
-    DeclaredQueues(List<ApiSection> apis, TemplateConverter templates, List<Value> files, Environment environment, BeanFactory beans) {
+    DeclaredQueues(
+            List<ApiSection> apis,
+            TemplateConverter templates,
+            List<Value> files,
+            Environment environment,
+            BeanFactory beans) {
         this.apis = apis;
         this.templates = templates;
         this.files = files;
@@ -150,7 +155,8 @@ public final class DeclaredQueues {
                 declared.add(api.read(parts, environment, accounts, problems));
             }
         }
-        return new Contents(declared, converted.stream().filter(Converted::isTemplate).toList());
+        return new Contents(
+                declared, converted.stream().filter(Converted::isTemplate).toList());
     }
 
     /**

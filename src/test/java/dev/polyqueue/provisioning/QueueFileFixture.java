@@ -40,7 +40,8 @@ final class QueueFileFixture {
                                 new SnsSection(),
                                 new OciSection(),
                                 new MnsSection()),
-                        new CloudFormationConverter(), ElasticMqConfiguration.apply(context))
+                        new CloudFormationConverter(),
+                        ElasticMqConfiguration.apply(context))
                 .initialize(context);
         return context;
     }

@@ -56,7 +56,9 @@ class FunctionEntity {
     RemoteFunction toFunction() {
         Duration timeout = timeoutMillis == null ? null : Duration.ofMillis(timeoutMillis);
         return new RemoteFunction(
-                functionKey, new FunctionDefinition(endpoint, concurrency, timeout, allowEmptyAnswer), attached,
- handlerId == null ? null : new RemoteFunction.Handler(handlerId, handlerEndpoint, handlerConcurrency));
+                functionKey,
+                new FunctionDefinition(endpoint, concurrency, timeout, allowEmptyAnswer),
+                attached,
+                handlerId == null ? null : new RemoteFunction.Handler(handlerId, handlerEndpoint, handlerConcurrency));
     }
 }

@@ -10,10 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param handler a test's handler that runs in place of a declared function. A reset removes only the handler
  */
 public record RemoteFunction(
-        FunctionKey key, FunctionDefinition definition, boolean attached, @Nullable Handler handler) {
+        FunctionKey key,
+        FunctionDefinition definition,
+        boolean attached,
+        @Nullable Handler handler) {
 
     /** @param concurrency null for the default */
-    public record Handler(UUID id, String endpoint, @Nullable Integer concurrency) {}
+    public record Handler(
+            UUID id, String endpoint, @Nullable Integer concurrency) {}
 
     /** How the function is invoked now. Its timeout does not apply to a handler, which may be in a debugger. */
     public FunctionDefinition effectiveDefinition() {

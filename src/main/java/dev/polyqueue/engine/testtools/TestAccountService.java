@@ -29,7 +29,8 @@ public class TestAccountService {
      * @param temporary whether the account is deleted once it is no longer used; ignored if it is already registered
      */
     public void declare(String account, String queues, String templateResources, boolean temporary) {
-        repository.declare(account, queues, templateResources, temporary, clocks.service().now());
+        repository.declare(
+                account, queues, templateResources, temporary, clocks.service().now());
     }
 
     /** Returns the text of the account's queue file; empty if the account is not registered. */

@@ -73,7 +73,8 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
             return new Entries(location, entries);
         }
         if (plain instanceof List<?> list) {
-            return new Items(location, list.stream().map(each -> of(location, each)).toList());
+            return new Items(
+                    location, list.stream().map(each -> of(location, each)).toList());
         }
         return plain instanceof Value value ? value : new Scalar(location, plain.toString(), Type.TEXT);
     }

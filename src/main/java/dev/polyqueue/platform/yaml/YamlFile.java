@@ -84,6 +84,9 @@ public final class YamlFile {
 
     private long repeated;
 
+    /** The error message for each key that its mapping already had. */
+    private final Map<Location, String> duplicates = new LinkedHashMap<>();
+
     public YamlFile(String name, Problems problems) {
         this(name, problems, false);
     }
@@ -144,8 +147,13 @@ public final class YamlFile {
                 .setAllowNonScalarKeys(true)
                 .build();
         try {
-            Value document =
-                    new Compose(settings).composeString(withoutTabs(text)).map(this::value).orElse(null);
+            Value document = new Compose(settings)
+                    .composeString(withoutTabs(text))
+                    .map(this::value)
+                    .orElse(null);
+            if (document != null && document.at("Resources") == null) { // CloudFormation lets the last one win
+                duplicates.forEach(problems::add);
+            }
             if (repeated <= MAX_REPEATED) {
                 return document;
             }
@@ -237,9 +245,9 @@ public final class YamlFile {
             }
             value(key); // counts the key's size, because a key can be an alias too
             Entry entry = new Entry(location, key.getValue(), value(tuple.getValueNode()));
-            Entry first = entries.putIfAbsent(entry.key(), entry);
+            Entry first = entries.put(entry.key(), entry);
             if (first != null) {
-                problems.add(
+                duplicates.put(
                         location,
                         "duplicate key \"" + entry.key() + "\", first used on line "
                                 + first.location().line());

@@ -36,13 +36,21 @@ class ServerQueuesIT {
               queues: [{name: mails}]
             """;
 
-    private static final String[] DECLARED = {"SQS orders", "SQS dead", "OCI billing", "MNS mails"};
+    private static final String TEMPLATE = """
+            Parameters: {Stage: {Type: String}}
+            Resources:
+              Jobs: {Type: AWS::SQS::Queue, Properties: {QueueName: !Sub 'jobs-${Stage}'}}
+              Worker: {Type: AWS::Lambda::Function, Properties: {Environment: {Variables: {URL: !Ref Jobs}}}}
+            """;
+    private static final String[] DECLARED = {"SQS orders", "SQS dead", "SQS jobs-test", "OCI billing", "MNS mails"};
 
     @Test
     void declaredQueuesAndClocksSurviveResetsAndRestarts(@TempDir Path folder) throws IOException {
         TestDatabase database = TestPostgres.newDatabase();
         String[] settings = {
-            "polyqueue.queues=" + Files.writeString(folder.resolve("queues.yaml"), QUEUES),
+            "polyqueue.queues=" + Files.writeString(folder.resolve("queues.yaml"), QUEUES) + ","
+                    + Files.writeString(folder.resolve("template.yaml"), TEMPLATE),
+            "polyqueue.aws.template-parameters=Stage=test",
             "polyqueue.oci.work-request-delay=1h"
         };
         String number;
@@ -50,6 +58,12 @@ class ServerQueuesIT {
                 CreatedAccount account = CreatedAccount.on(server, "sqs: {queues: [{name: dead, DelaySeconds: 7}]}")) {
             number = account.tools.number;
             assertThat(account.queues()).containsExactlyInAnyOrder(DECLARED);
+            assertThat(account.tools
+                            .get("functions/Worker/environment")
+                            .at("/variables/URL")
+                            .asString())
+                    .isEqualTo(account.url("jobs-test"));
+            assertThat(account.tools.get("events?queue=Jobs").status()).isEqualTo(200);
             assertDefaultAccountsKeepTheirQueues(server);
             assertFinishedWorkStaysFinished(server);
 
@@ -87,7 +101,7 @@ class ServerQueuesIT {
             defaults.put(defaults.ocid("billing"), "bill");
 
             defaults.tools.post("reset", "");
-            assertThat(defaults.queues()).hasSize(5).contains(DECLARED).contains("MNS more");
+            assertThat(defaults.queues()).hasSize(6).contains(DECLARED).contains("MNS more");
             assertThat(defaults.get(defaults.ocid("billing"))).isEmpty();
 
             defaults.tools.request("DELETE", "accounts/default", "");

@@ -3,11 +3,11 @@ package dev.polyqueue.admin.testtools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.TestServer;
-import dev.polyqueue.api.aws.lambda.EndpointResolver;
-import dev.polyqueue.engine.function.FunctionKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -63,7 +63,7 @@ class TemplatesIT {
                 Type: AWS::Serverless::Function
                 Properties:
                   FunctionName: !Sub 'orders-${Stage}'
-                  Environment: {Variables: {QUEUE_URL: !Ref Dead, TOPIC: !Ref Events}}
+                  Environment: {Variables: {QUEUE_URL: !Ref Dead, TOPIC: !Ref Events, SQS: 'https://queue.amazonaws.com'}}
                   Events:
                     Order:
                       Type: SQS
@@ -135,7 +135,8 @@ class TemplatesIT {
         assertThat(tools.receive("orders-test")).singleElement().returns("an order", each -> each.body());
         ok(tools.get("requests?queue=Orders&action=ReceiveMessage&atLeast=1"));
         tools.inject("{\"action\":\"SendMessage\",\"queue\":\"Orders\",\"error\":true}");
-        assertThat(tools.get("events?queue=Ordres&atLeast=1&wait=0s").toString()).contains("Did you mean Orders?");
+        assertThat(tools.get("events?queue=Ordres&atLeast=1&wait=0s").toString())
+                .contains("Did you mean Orders?");
     }
 
     @Test
@@ -154,7 +155,9 @@ class TemplatesIT {
         assertThat(attach("Billing").at("/functionName").asString()).isEqualTo("orders-test");
 
         expect("queue=Orders&type=deleted&atLeast=2");
-        assertThat(handler.invocations()).extracting(each -> each.bodies().size()).containsExactlyInAnyOrder(2, 1);
+        assertThat(handler.invocations())
+                .extracting(each -> each.bodies().size())
+                .containsExactlyInAnyOrder(2, 1);
         ok(tools.post("clock/advance-until-dead-lettered", "{\"queue\":\"Orders\"}"));
         expect("queue=Dead&type=sent&body=bad&exactly=1");
         assertThat(TestServer.shared()
@@ -168,12 +171,18 @@ class TemplatesIT {
         JsonNode account = load(SAM);
         String id = attach("Audit").at("/id").asString();
         publish(account, "first", "refund");
-        assertThat(handler.awaitInvocations(1).get(0).records().get(0).at("/Sns/Message").asString())
+        assertThat(handler.awaitInvocations(1)
+                        .get(0)
+                        .records()
+                        .get(0)
+                        .at("/Sns/Message")
+                        .asString())
                 .isEqualTo("first");
 
         ok(tools.request("DELETE", "triggers/" + id, ""));
         attach("Billing");
-        tools.sqs.deleteQueue(queue -> queue.queueUrl(account.at("/queues/0/url").asString()));
+        tools.sqs.deleteQueue(
+                queue -> queue.queueUrl(account.at("/queues/0/url").asString()));
         ok(tools.post("reset", ""));
         publish(account, "second", "order");
 
@@ -202,9 +211,13 @@ class TemplatesIT {
 
         assertThat(environment.at("/variables/QUEUE_URL")).isEqualTo(account.at("/queues/0/url"));
         assertThat(environment.at("/variables/TOPIC")).isEqualTo(account.at("/topics/0/arn"));
+        assertThat(environment.at("/variables/SQS").asString())
+                .isEqualTo(TestServer.shared().url());
         assertThat(environment.at("/unresolved/TABLE").asString()).startsWith("template.yaml:5:");
         ok(declare(SAM, Map.of("Stage", "test", "table", "local")));
-        assertThat(ok(tools.get("functions/Billing/environment")).at("/variables/TABLE").asString())
+        assertThat(ok(tools.get("functions/Billing/environment"))
+                        .at("/variables/TABLE")
+                        .asString())
                 .isEqualTo("local");
     }
 
@@ -214,7 +227,7 @@ class TemplatesIT {
             VisibilityTimeout: 600 | VisibilityTimeout: 50000 | 14 | from 0 to 43200
             BatchSize: 2           | BatchSize: 11            | 42 | batch window
             {kind: [order]}        | {kind: order}            | 24 | FilterPolicy
-            'orders-${Stage}'      | 'orders-${Region}'       | 13 | Set Region
+            'orders-${Stage}'      | 'orders-${Region}'       | 13 | no parameter or resource named Region
             """)
     void aTemplateThatCannotBeDeployedCreatesNothing(String right, String wrong, int line, String text) {
         Reply refused = declare(SAM.replace(right, wrong), Map.of("Stage", "test"));
@@ -230,6 +243,7 @@ class TemplatesIT {
         assertThat(declare("sqs: {queues: [{nam: a}]}", Map.of()).toString()).contains("template.yaml:1:");
     }
 
+    /** The files are the output of aws-cdk-lib 2.278 and of Serverless 3.40, for small applications of our own. */
     @ParameterizedTest
     @CsvSource({"cdk.template.json, Orders, Billing", "serverless.template.json, OrdersQueue, BillingLambdaFunction"})
     void generatedTemplatesLoadUnchanged(String file, String queue, String function) throws IOException {
@@ -241,7 +255,9 @@ class TemplatesIT {
 
         expect("queue=" + queue + "&type=deleted&exactly=1");
         assertThat(handler.bodies()).containsExactly("an order");
-        String url = ok(tools.get("functions/" + function + "/environment")).at("/variables/INVOICES_URL").asString();
+        String url = ok(tools.get("functions/" + function + "/environment"))
+                .at("/variables/INVOICES_URL")
+                .asString();
         tools.sqs.sendMessage(invoice -> invoice.queueUrl(url).messageBody("an invoice"));
         expect("queue=" + queue.replace("Orders", "Invoices") + "&type=sent&exactly=1");
     }

@@ -44,6 +44,11 @@ final class AdminStory extends Story {
                         UnaryOperator.identity());
             case "advanceUntilDeadLettered" -> deadLetter("retried");
             case "awaitIdle" -> send("CreateQueue", "empty");
+            case "getFunctionEnvironment" ->
+                caller.send(
+                        find(ApiDocument.TEST_TOOLS, "declareQueues"),
+                        "{\"queues\": \"Resources: {Billing: {Type: AWS::Lambda::Function}}\"}",
+                        text -> text.replace("100000000002", "100000000003"));
             case "attachTrigger" -> {
                 send("CreateQueue", "triggering");
                 know("http://127.0.0.1:8080/invocations", HANDLER.get().url());

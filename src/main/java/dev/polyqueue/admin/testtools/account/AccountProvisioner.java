@@ -7,8 +7,8 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
-import dev.polyqueue.provisioning.DeclaredQueues.Contents;
 import dev.polyqueue.provisioning.DeclaredQueues;
+import dev.polyqueue.provisioning.DeclaredQueues.Contents;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.UploadedFile;
@@ -59,7 +59,8 @@ public final class AccountProvisioner {
         String text = queueFile(file, own);
         String resources = JsonMapper.shared().writeValueAsString(own.resources());
         if (temporary) {
-            store.declare(accounts.name(), text, resources, true); // first, so that it is cleaned up even if the rest fails
+            store.declare(
+                    accounts.name(), text, resources, true); // first, so that it is cleaned up even if the rest fails
         }
         Contents ofServer = files.ofServer(mapping(accounts));
         List<Declarations> missing = new ArrayList<>(ofServer.declarations());
@@ -79,7 +80,9 @@ public final class AccountProvisioner {
     private static String queueFile(UploadedFile file, Contents contents) {
         String text = contents.templates().isEmpty()
                 ? file.text()
-                : JsonMapper.shared().writeValueAsString(contents.templates().get(0).queueFile().plain());
+                : JsonMapper.shared()
+                        .writeValueAsString(
+                                contents.templates().get(0).queueFile().plain());
         if (text.length() > YamlFile.MAX_REQUEST_CHARS) {
             throw new InvalidRequestException(file.name() + " expands to too much data");
         }

@@ -20,8 +20,8 @@ import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
-import dev.polyqueue.provisioning.TemplateResource.Kind;
 import dev.polyqueue.provisioning.TemplateResource;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import dev.polyqueue.provisioning.UploadedFile;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
@@ -84,16 +84,16 @@ class AccountsController {
             AccountLifecycle lifecycle,
             AccountProvisioner provisioner,
             QueueService queues,
- TopicService topics,
- List<TopicAdminAdapter> topicApis,
+            TopicService topics,
+            List<TopicAdminAdapter> topicApis,
             ApiRegistry apis,
             AccountUsageTracker usageTracker,
             DatabaseBulkhead database) {
         this.lifecycle = lifecycle;
         this.provisioner = provisioner;
         this.queues = queues;
- this.topics = topics;
- this.topicApis = topicApis;
+        this.topics = topics;
+        this.topicApis = topicApis;
         this.apis = apis;
         this.usageTracker = usageTracker;
         this.database = database;
@@ -106,7 +106,10 @@ class AccountsController {
      */
     record QueueDeclaration(
             @Nullable String queues,
-            @Size(max = 1_000, message = "must not be longer than {max} characters") @Nullable String fileName,
+
+            @Size(max = 1_000, message = "must not be longer than {max} characters") @Nullable
+            String fileName,
+
             @Nullable Map<String, @NotNull String> parameters) {}
 
     /**
@@ -298,7 +301,11 @@ class AccountsController {
                         apis.queueName(queue),
                         apis.of(queue).queueUrl(queue, request),
                         apis.of(queue).queueId(queue),
-                        logicalIds(resources, Kind.QUEUE, queue.key().provider(), queue.key().name()),
+                        logicalIds(
+                                resources,
+                                Kind.QUEUE,
+                                queue.key().provider(),
+                                queue.key().name()),
                         consumerGroups(queue)))
                 .toList();
         return new AccountView(
@@ -322,12 +329,16 @@ class AccountsController {
                 .findFirst()
                 .orElseThrow();
         String name = topic.key().name();
-        return new AccountTopic(api.api().name(), name, api.arn(topic), logicalIds(resources, Kind.TOPIC, provider, name));
+        return new AccountTopic(
+                api.api().name(), name, api.arn(topic), logicalIds(resources, Kind.TOPIC, provider, name));
     }
 
-    private static List<String> logicalIds(List<TemplateResource> resources, Kind kind, Provider provider, String name) {
+    private static List<String> logicalIds(
+            List<TemplateResource> resources, Kind kind, Provider provider, String name) {
         return resources.stream()
-                .filter(resource -> provider == Provider.AWS && resource.kind() == kind && resource.name().equals(name))
+                .filter(resource -> provider == Provider.AWS
+                        && resource.kind() == kind
+                        && resource.name().equals(name))
                 .flatMap(resource -> resource.aliases().stream())
                 .distinct()
                 .toList();

@@ -14,8 +14,10 @@ record LogicalIds(List<TemplateResource> resources) {
 
     /** @throws InvalidRequestException if the ID fits several resources that differ only in the CDK's hash */
     Optional<TemplateResource> find(String id, Kind... kinds) {
-        List<TemplateResource> found = of(kinds).filter(each -> each.aliases().contains(id)).toList();
-        List<String> ids = found.stream().map(TemplateResource::logicalId).distinct().toList();
+        List<TemplateResource> found =
+                of(kinds).filter(each -> each.aliases().contains(id)).toList();
+        List<String> ids =
+                found.stream().map(TemplateResource::logicalId).distinct().toList();
         if (ids.size() > 1 && !ids.contains(id)) {
             throw new InvalidRequestException(
                     id + " is short for " + FailureTexts.list(ids) + ". Use one of these logical IDs");
@@ -33,7 +35,8 @@ record LogicalIds(List<TemplateResource> resources) {
 
     /** The logical IDs in their shortest form, for suggestions. */
     List<String> all(Kind kind) {
-        return of(kind).map(each -> each.aliases().get(each.aliases().size() - 1)).toList();
+        return of(kind).map(each -> each.aliases().get(each.aliases().size() - 1))
+                .toList();
     }
 
     Stream<TemplateResource> of(Kind... kinds) {

@@ -96,7 +96,7 @@ final class SourceFinder {
 
     /**
      * Translates a filter into the plain names by which requests and faults are matched, such as {@code orders-dlq} and
-     * {@code billing} for {@code billing-dlq}. Returns it unchanged if it selects nothing yet.
+     * {@code billing} for {@code billing-dlq}. If it selects nothing, only logical IDs are translated.
      *
      * @throws InvalidRequestException if the plain names would select other queues or topics too
      */
@@ -108,7 +108,7 @@ final class SourceFinder {
         SourceFilter resolved = resolve(accounts, all, filter);
         List<EventSource> found = selected(all, resolved);
         if (found.isEmpty()) {
-            return filter;
+            return filter.withPhysicalNames(logicalIds(accounts));
         }
         checkOneGroup(found, resolved);
         EventSource first = found.get(0);

@@ -19,8 +19,8 @@ import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.http.Problem;
-import dev.polyqueue.provisioning.TemplateResource.Kind;
 import dev.polyqueue.provisioning.TemplateResource;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -57,8 +57,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE)
 class TriggersController {
 
-    private static final Pattern AWS_QUEUE_URL =
-            Pattern.compile("https://sqs\\.([\\w-]+)\\.amazonaws\\.com(?:\\.cn)?/([0-9]{12})/([\\w.-]*)");
+    private static final Pattern QUEUE_URL =
+            Pattern.compile("https://sqs\\.([\\w-]+)\\.amazonaws\\.com(?:\\.cn)?/([0-9]{12})/([\\w.-]+)");
+
+    /** The endpoints of SQS and SNS, including the legacy, FIPS and dual-stack ones. */
+    private static final Pattern AWS_ENDPOINT = Pattern.compile(
+            "https?://((sqs|sns)(-fips)?\\.[\\w-]+|([\\w-]+\\.)?queue)\\.(amazonaws\\.com(\\.cn)?|api\\.aws)");
 
     private final SourceFinder finder;
     private final FunctionRegistry functions;
@@ -67,11 +71,17 @@ class TriggersController {
     private final AttachedTriggerRegistry triggers;
     private final DatabaseBulkhead database;
 
-    TriggersController(SourceFinder finder, FunctionRegistry functions, SqsQueueService sqs, AwsSettings aws, AttachedTriggerRegistry triggers, DatabaseBulkhead database) {
+    TriggersController(
+            SourceFinder finder,
+            FunctionRegistry functions,
+            SqsQueueService sqs,
+            AwsSettings aws,
+            AttachedTriggerRegistry triggers,
+            DatabaseBulkhead database) {
         this.finder = finder;
- this.functions = functions;
- this.sqs = sqs;
- this.aws = aws;
+        this.functions = functions;
+        this.sqs = sqs;
+        this.aws = aws;
         this.triggers = triggers;
         this.database = database;
     }
@@ -83,7 +93,8 @@ class TriggersController {
     record AttachedTrigger(UUID id, String functionName, String functionArn) {
 
         static AttachedTrigger of(UUID id, FunctionKey function) {
-            return new AttachedTrigger(id, function.name(), FunctionArn.of(function).toString());
+            return new AttachedTrigger(
+                    id, function.name(), FunctionArn.of(function).toString());
         }
     }
 
@@ -94,7 +105,7 @@ class TriggersController {
      * Attaches a handler to an SQS queue as a trigger. The server polls the queue as Lambda does, and posts each event
      * to the endpoint as a Lambda Invoke request. It first sends a dry run: an empty object with the header
      * {@code X-Amz-Invocation-Type: DryRun}, which the endpoint must answer with 204. The trigger lasts until you
-     * remove it or reset the account. It is also removed if an event cannot reach the endpoint and another dry run
+     * remove it or reset the account. It is also removed if a queue's event cannot reach the endpoint and another dry run
      * fails 3 seconds later.
      *
      * @param name the queue, specified as in {@code findEvents}. Or a function's logical ID or name: the handler then
@@ -131,12 +142,13 @@ class TriggersController {
         };
     }
 
-    /** Finds a declared function by its logical ID or name; null if there is none, or if a queue goes by that name. */
+    /** Finds a declared function by its logical ID, or by its name unless a queue has the same; null for none. */
     private @Nullable FunctionKey findFunction(Set<String> accounts, SourceFilter filter, String name) {
-        if (!finder.find(accounts, filter).isEmpty()) {
+        LogicalIds ids = finder.logicalIds(accounts);
+        if (ids.find(name, Kind.FUNCTION).isEmpty()
+                && !finder.find(accounts, filter).isEmpty()) {
             return null;
         }
-        LogicalIds ids = finder.logicalIds(accounts);
         String functionName = ids.nameOf(name, Kind.FUNCTION);
         FunctionKey function = functions.current().byKey().keySet().stream()
                 .filter(key -> accounts.contains(key.account()) && key.name().equals(functionName))
@@ -147,7 +159,8 @@ class TriggersController {
             throw CheckFailedException.conflict(
                     "NoTrigger", "The template connects no queue or topic to the function " + name + ".", accounts);
         }
-        if (function == null && FailureTexts.closest(name, ids.all(Kind.FUNCTION)).isPresent()) {
+        if (function == null
+                && FailureTexts.closest(name, ids.all(Kind.FUNCTION)).isPresent()) {
             throw unknownFunction(accounts, name, ids);
         }
         return function;
@@ -177,7 +190,9 @@ class TriggersController {
         return () -> {
             LogicalIds ids = database.query(() -> finder.logicalIds(accounts.names()));
             TemplateResource function = ids.find(name, Kind.FUNCTION)
-                    .or(() -> ids.of(Kind.FUNCTION).filter(each -> each.name().equals(name)).findFirst())
+                    .or(() -> ids.of(Kind.FUNCTION)
+                            .filter(each -> each.name().equals(name))
+                            .findFirst())
                     .orElseThrow(() -> unknownFunction(accounts.names(), name, ids));
             String failure = function.unresolved().get(TemplateResource.ALL_VARIABLES);
             if (failure != null) {
@@ -191,10 +206,11 @@ class TriggersController {
 
     /** Also rewrites URLs that the template spells out, so that a handler cannot reach a real queue through them. */
     private String withLocalUrls(String text, String server) {
-        return AWS_QUEUE_URL.matcher(text).replaceAll(url -> {
+        String local = QUEUE_URL.matcher(text).replaceAll(url -> {
             QueueKey queue = new QueueKey(Provider.AWS, url.group(2), url.group(1), url.group(3));
             return Matcher.quoteReplacement(sqs.url(queue, server));
         });
+        return AWS_ENDPOINT.matcher(local).replaceAll(Matcher.quoteReplacement(server));
     }
 
     private static CheckFailedException unknownFunction(Set<String> accounts, String name, LogicalIds ids) {

@@ -76,7 +76,6 @@ public final class AttachedTriggerRegistry {
     /** Removes a trigger, and returns when it holds no message but those of running invocations. Ignores other IDs. */
     public void detach(String id) {
         database.call(() -> mappings.detach(id))
-                .ifPresent(detached ->
-                        Futures.await(pollers.awaitStopped(detached.account())));
+                .ifPresent(detached -> Futures.await(pollers.awaitStopped(detached.account())));
     }
 }

@@ -60,7 +60,9 @@ final class OrphanedTriggerReaper implements MappingObserver {
     /** If the removal fails, the mapping's next attempt starts another. */
     @Override
     public void invoked(EventSourceMapping mapping, Outcome.Kind outcome, String reason, int messages) {
-        UUID id = outcome.hasReachedFunction() ? null : functions.current().handlerId(mapping).orElse(null);
+        UUID id = outcome.hasReachedFunction()
+                ? null
+                : functions.current().handlerId(mapping).orElse(null);
         if (id != null && suspects.add(id)) {
             var unused = pool.run(() -> removeIfGone(mapping, id)).whenComplete((done, failure) -> suspects.remove(id));
         }

@@ -109,6 +109,9 @@ final class Conversion {
                 .forEach(policy -> reportPolicy(policy, each -> policy(each, "Queue", "Queues", queues)));
         template.ofType("AWS::SNS::TopicPolicy", "AWS::SNS::TopicInlinePolicy")
                 .forEach(policy -> reportPolicy(policy, each -> policy(each, "TopicArn", "Topics", topics)));
+        for (Resource macro : template.ofType(Resource.MACRO)) {
+            warnings.add(macro.location(), "skipping " + macro.id() + ", which has no plain Type");
+        }
         givenKeys.stream()
                 .filter(key -> !template.parameters.containsKey(key) && !template.usedKeys.contains(key))
                 .forEach(key -> warnings.add(file, "the template has no parameter named " + key));
@@ -183,15 +186,16 @@ final class Conversion {
         if (mapping != null && !Value.isNothing(mapping) && !(mapping instanceof Value.Entries)) {
             problems.add(mapping.location(), "the properties of " + what + " must be a mapping");
         }
-        Value.members(mapping).forEach((key, written) -> report(() -> {
-            Resolver resolver = GUESSED.contains(key) ? template.guessing : exact;
-            Value value = NOT_COPIED.contains(key) ? null : resolver.resolve(written);
-            if (valid.contains(key)) {
-                copied.compute(key, (same, absent) -> Value.isNothing(value) ? null : value);
-            } else if (NOT_COPIED.contains(key) || !isEmpty(value)) {
-                problems.add(written.location(), Section.unknownKey(key, what, valid));
-            }
-        }));
+        Value.members(mapping)
+                .forEach((key, written) -> report(() -> {
+                    Resolver resolver = GUESSED.contains(key) ? template.guessing : exact;
+                    Value value = NOT_COPIED.contains(key) ? null : resolver.resolve(written);
+                    if (valid.contains(key)) {
+                        copied.compute(key, (same, absent) -> Value.isNothing(value) ? null : value);
+                    } else if (NOT_COPIED.contains(key) || !isEmpty(value)) {
+                        problems.add(written.location(), Section.unknownKey(key, what, valid));
+                    }
+                }));
         return copied;
     }
 
@@ -218,9 +222,11 @@ final class Conversion {
         Resolver resolver = template.withStandIns;
         reportOrSkip("the tags", () -> {
             for (Value item : resolver.items(template.property(resource, "Tags"))) {
-                reportOrSkip("a tag", () -> Stream.ofNullable(resolver.evaluate(item))
-                        .forEach(tag -> tags.put(
-                                resolver.optionalText(tag.at("Key")), resolver.optionalText(tag.at("Value")))));
+                reportOrSkip(
+                        "a tag",
+                        () -> Stream.ofNullable(resolver.evaluate(item))
+                                .forEach(tag -> tags.put(
+                                        resolver.optionalText(tag.at("Key")), resolver.optionalText(tag.at("Value")))));
             }
         });
         return tags;
@@ -267,7 +273,11 @@ final class Conversion {
     private void subscribe(Declaration topic, Location location, Map<String, Object> keys, @Nullable Value endpoint) {
         String protocol = Value.text((Value) keys.get("Protocol"));
         boolean isEmulated = protocol.equalsIgnoreCase("sqs") || protocol.equalsIgnoreCase("lambda");
-        Value address = (isEmulated ? exact : template.withStandIns).resolve(endpoint);
+        Resolver resolver = protocol.equalsIgnoreCase("firehose") ? template.withStandIns : exact;
+        if (!isEmulated && !reportOrSkip("a subscription", () -> resolver.resolve(endpoint))) {
+            return; // a test has no use for the real mailbox or web server
+        }
+        Value address = resolver.resolve(endpoint);
         if (address != null) {
             keys.put("Endpoint", address);
             if (protocol.equalsIgnoreCase("lambda") && functions.containsKey(functionName(address))) {
@@ -285,18 +295,15 @@ final class Conversion {
     }
 
     private void mapping(Resource mapping) {
-        if (OF_OTHER_SOURCES.stream().anyMatch(key -> template.property(mapping, key) != null)
-                        && !template.guessing
-                                .optionalText(template.property(mapping, "EventSourceArn"))
-                                .contains(":sqs:")
-                || !template.exists(mapping)) {
+        if (!template.mayExist(mapping) || hasOtherSource(mapping) || !template.exists(mapping)) {
             return;
         }
         Value source = required(mapping, "EventSourceArn");
         Arn queue = arn(source, "sqs", "a queue");
         if (!queues.containsKey(queue.resource())
                 && !List.of(template.account, defaultAccount).contains(queue.account())) {
-            warnings.add(source.location(), "skipping " + mapping.id() + " because " + queue + " is in another account");
+            warnings.add(
+                    source.location(), "skipping " + mapping.id() + " because " + queue + " is in another account");
             return;
         }
         Map<String, Object> keys = copy(mapping, MAPPING_PROPERTIES);
@@ -306,6 +313,13 @@ final class Conversion {
                 .children
                 .add(Value.of(mapping.location(), keys));
         used.add(mapping.id());
+    }
+
+    /** Whether a mapping reads a stream or a broker. None of its values are needed then, not even its condition. */
+    private boolean hasOtherSource(Resource mapping) {
+        Value source = template.property(mapping, "EventSourceArn");
+        return OF_OTHER_SOURCES.stream().anyMatch(key -> template.property(mapping, key) != null)
+                && !template.guessing.optionalText(source).contains(":sqs:");
     }
 
     /** Reads a name or an ARN, with or without a version or alias. */

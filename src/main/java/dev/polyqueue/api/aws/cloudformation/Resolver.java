@@ -71,10 +71,11 @@ record Resolver(Template template, Mode mode) {
         if (value == null) {
             return null;
         }
-        template.spend(value.location(), Value.text(value).length());
         String function = functionOf(value);
         Value result = function == null ? value : call(function, argumentOf(value), value.location());
-        if (result instanceof Scalar scalar && DYNAMIC_REFERENCE.matcher(scalar.text()).find()) {
+        template.spend(value.location(), Value.text(result).length());
+        if (result instanceof Scalar scalar
+                && DYNAMIC_REFERENCE.matcher(scalar.text()).find()) {
             Location at = value.location();
             return replace(scalar.text(), DYNAMIC_REFERENCE, at, key -> external(key, "the value of " + key, at));
         }
@@ -184,7 +185,9 @@ record Resolver(Template template, Mode mode) {
 
     private Object comparable(Value value) {
         Value result = evaluate(value);
-        return result instanceof Items list ? list.values().stream().map(this::text).toList() : optionalText(result);
+        return result instanceof Items list
+                ? list.values().stream().map(this::text).toList()
+                : optionalText(result);
     }
 
     private String join(String delimiter, Value list, Location at) {
@@ -200,11 +203,12 @@ record Resolver(Template template, Mode mode) {
     }
 
     private Value split(String text, String delimiter, Location at) {
+        template.spend(at, (long) delimiter.length() * (delimiter.length() + text.length())); // the slowest search
         List<Value> parts = new ArrayList<>();
         Matcher next = Pattern.compile(delimiter).matcher(text);
         int start = 0;
         for (; next.find(); start = next.end()) {
-            template.spend(at, (long) delimiter.length() * (next.end() - start));
+            template.spend(at, 0);
             parts.add(Value.of(at, text.substring(start, next.start())));
         }
         parts.add(Value.of(at, text.substring(start)));
@@ -225,7 +229,8 @@ record Resolver(Template template, Mode mode) {
         List<String> keys = arguments.subList(0, 3).stream().map(this::text).toList();
         Value found = template.at("Mappings");
         for (String key : keys) {
-            template.spend(at, found instanceof Entries mapping ? mapping.entries().size() : 0);
+            template.spend(
+                    at, found instanceof Entries mapping ? mapping.entries().size() : 0);
             found = found == null ? null : found.at(key);
         }
         if (found == null && arguments.size() > 3) {
@@ -235,14 +240,19 @@ record Resolver(Template template, Mode mode) {
             throw invalid(at, "Mappings has no value for " + String.join(" / ", keys));
         }
         Value value = found;
-        return (Value) template.once("the mapping " + keys, at, () -> Objects.requireNonNullElse(
-                template.exact.resolve(value), Value.of(at, "")));
+        return (Value) template.once(
+                "the mapping " + keys,
+                at,
+                () -> Objects.requireNonNullElse(template.exact.resolve(value), Value.of(at, "")));
     }
 
     private Value sub(Value argument, Location at) {
-        Value text = argument instanceof Items ? arguments("Fn::Sub", argument, 1).get(0) : argument;
-        Map<String, Value> variables =
-                Value.members(argument instanceof Items list && list.values().size() > 1 ? list.values().get(1) : null);
+        Value text =
+                argument instanceof Items ? arguments("Fn::Sub", argument, 1).get(0) : argument;
+        Map<String, Value> variables = Value.members(
+                argument instanceof Items list && list.values().size() > 1
+                        ? list.values().get(1)
+                        : null);
         return replace(text(text), VARIABLE, at, written -> {
             String name = written.strip();
             if (name.startsWith("!")) {
@@ -279,7 +289,8 @@ record Resolver(Template template, Mode mode) {
             case "AWS::StackId" ->
                 Value.of(
                         at,
-                        template.arn("cloudformation", "stack/" + stackName() + "/00000000-0000-0000-0000-000000000000"));
+                        template.arn(
+                                "cloudformation", "stack/" + stackName() + "/00000000-0000-0000-0000-000000000000"));
             default -> Value.of(at, attribute(name, at));
         };
     }
@@ -325,14 +336,14 @@ record Resolver(Template template, Mode mode) {
         String[] parts = path.split("\\.", 2);
         String attribute = parts.length == 1 ? "Ref" : parts[1];
         Resource resource = template.resources.get(parts[0]);
-        if (resource == null && template.at("Transform") == null) { // a transform may add resources
+        if (resource == null && !template.mayGenerate(parts[0])) {
             throw invalid(at, "the template has no parameter or resource named " + parts[0]);
         }
         if (resource != null && resource.type().matches("AWS::Lambda::(Alias|Version)")) {
             return (String) template.once("the function of " + resource.id(), at, () -> functionArn(resource));
         }
         if (resource == null || !resource.hasName()) {
-            return standIn(path, resource, attribute.endsWith("Arn"), at);
+            return standIn(path, resource, attribute, at);
         }
         if (!template.exists(resource)) {
             throw invalid(at, resource.id() + " does not exist, because its condition is false");
@@ -342,7 +353,8 @@ record Resolver(Template template, Mode mode) {
             case Resource.QUEUE + ".Ref", Resource.QUEUE + ".QueueUrl" ->
                 "https://sqs.%s.%s/%s/%s".formatted(template.region, urlSuffix(), template.account, name);
             case Resource.QUEUE + ".Arn" -> template.arn("sqs", name).toString();
-            case Resource.TOPIC + ".Ref", Resource.TOPIC + ".TopicArn" -> template.arn("sns", name).toString();
+            case Resource.TOPIC + ".Ref", Resource.TOPIC + ".TopicArn" ->
+                template.arn("sns", name).toString();
             case Resource.FUNCTION + ".Arn", Resource.FUNCTION + ".Alias", Resource.FUNCTION + ".Version" ->
                 template.arn("lambda", "function:" + name).toString();
             case Resource.QUEUE + ".QueueName", Resource.TOPIC + ".TopicName", Resource.FUNCTION + ".Ref" -> name;
@@ -353,24 +365,42 @@ record Resolver(Template template, Mode mode) {
     /** A function has only one version here, so its aliases and versions have its own ARN. */
     private String functionArn(Resource version) {
         String function = template.exact.optionalText(template.property(version, "FunctionName"));
-        return function.startsWith("arn:") ? function : template.arn("lambda", "function:" + function).toString();
+        return function.startsWith("arn:")
+                ? function
+                : template.arn("lambda", "function:" + function).toString();
     }
 
-    private String standIn(String path, @Nullable Resource resource, boolean isArn, Location at) {
-        if (mode == Mode.EXACT || template.supplied(path) != null) {
+    private String standIn(String path, @Nullable Resource resource, String attribute, Location at) {
+        boolean isArn = attribute.endsWith("Arn");
+        boolean isName = attribute.equals("Ref") || attribute.endsWith("Id");
+        if (mode == Mode.EXACT || !isArn && !isName || template.supplied(path) != null) {
             return external(path, "the value of " + path + ", a resource that is not emulated,", at);
         }
-        String id = path.split("\\.", 2)[0];
-        if (!isArn) {
+        String id = resource == null ? path.split("\\.", 2)[0] : declaredName(resource, at);
+        if (isName) {
             return id;
         }
         // Resources that SAM adds, and the outputs of nested stacks, are mostly roles where an ARN is needed
         String type = resource == null || path.contains(".Outputs.") ? "AWS::IAM::Role" : resource.type();
-        String[] words = (type + "::resource::resource").toLowerCase(Locale.ROOT).split("::", -1);
+        String[] words =
+                (type + "::resource::resource").toLowerCase(Locale.ROOT).split("::", -1);
         String region = words[1].equals("iam") ? "" : template.region;
         return words[1].equals("s3")
                 ? "arn:" + template.partition + ":s3:::" + id.toLowerCase(Locale.ROOT)
                 : new Arn(template.partition, words[1], region, template.account, words[2] + "/" + id).toString();
+    }
+
+    /** The name that a resource gives itself, as a table does in {@code TableName}, or else its logical ID. */
+    private String declaredName(Resource resource, Location at) {
+        String kind = resource.type().substring(resource.type().lastIndexOf(':') + 1);
+        Value written = template.property(resource, kind.replace("SimpleTable", "Table") + "Name");
+        try {
+            String name = (String)
+                    template.once("the name of " + resource.id(), at, () -> template.exact.optionalText(written));
+            return name.isEmpty() ? resource.id() : name;
+        } catch (TemplateException notNeeded) {
+            return resource.id();
+        }
     }
 
     /** A value from outside the template, which the user must supply under the key. */

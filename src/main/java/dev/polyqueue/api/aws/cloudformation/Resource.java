@@ -19,6 +19,9 @@ record Resource(String id, String type, Location location, Value body) {
     static final String FUNCTION = "AWS::Lambda::Function";
     static final String SAM_FUNCTION = "AWS::Serverless::Function";
 
+    /** Stands for the type of a loop, an included file or a module, which can become any resources. */
+    static final String MACRO = "macro";
+
     boolean isFunction() {
         return type.equals(FUNCTION) || type.equals(SAM_FUNCTION);
     }

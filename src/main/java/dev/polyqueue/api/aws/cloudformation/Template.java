@@ -28,6 +28,8 @@ final class Template {
     /** How many names and conditions may depend on each other in a chain. */
     private static final int MAX_CHAIN = 50;
 
+    private static final int MAX_ID_LENGTH = 255;
+
     /** The CDK ends each logical ID with a hash, which a shortened name keeps. */
     private static final int HASH_LENGTH = 8;
 
@@ -66,11 +68,15 @@ final class Template {
             throw invalid(document.location(), "a template requires a mapping of Resources");
         }
         for (Value.Entry entry : all.entries()) {
-            String type = entry.key().startsWith("Fn::") ? entry.key() : Value.text(entry.value().at("Type"));
-            if (type.isEmpty()) {
-                throw invalid(entry.location(), "the resource " + entry.key() + " requires a Type");
+            String type = entry.key().startsWith("Fn::")
+                    ? Resource.MACRO
+                    : Value.text(entry.value().at("Type"));
+            if (entry.key().length() > MAX_ID_LENGTH || type.length() > MAX_ID_LENGTH) {
+                throw invalid(
+                        entry.location(), "a logical ID or type must have at most " + MAX_ID_LENGTH + " characters");
             }
-            Resource resource = new Resource(entry.key(), type, entry.location(), entry.value());
+            Resource resource =
+                    new Resource(entry.key(), type.isEmpty() ? Resource.MACRO : type, entry.location(), entry.value());
             resources.put(resource.id(), resource);
             SamTransform.expand(resource).forEach(derived -> resources.put(derived.id(), derived));
         }
@@ -79,6 +85,17 @@ final class Template {
     @Nullable
     Value at(String... path) {
         return document.at(path);
+    }
+
+    /** Whether a transform may add a resource with this ID, as SAM adds {@code BillingRole} for {@code Billing}. */
+    boolean mayGenerate(String id) {
+        spend(document.location(), resources.size());
+        return resources.values().stream()
+                .anyMatch(resource -> resource.type().equals(Resource.MACRO)
+                        || resource.type().startsWith("AWS::Serverless::")
+                                && (id.startsWith(resource.id())
+                                        || id.startsWith("Serverless")
+                                        || id.startsWith("CodeDeploy")));
     }
 
     @Nullable

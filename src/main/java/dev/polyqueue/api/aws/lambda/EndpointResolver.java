@@ -99,7 +99,8 @@ public class EndpointResolver {
         for (RemoteFunction function : functions.byKey().values()) {
             Integer declared = function.effectiveDefinition().concurrency();
             if (declared != null) {
-                url(function.key(), function.effectiveDefinition()).ifPresent(url -> byUrl.merge(url, declared, Math::min));
+                url(function.key(), function.effectiveDefinition())
+                        .ifPresent(url -> byUrl.merge(url, declared, Math::min));
             }
         }
         limits = new Limits(functions, byUrl);

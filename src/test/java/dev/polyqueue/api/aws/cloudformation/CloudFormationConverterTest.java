@@ -238,13 +238,14 @@ class CloudFormationConverterTest {
                 Globals: {Function: {Timeout: 20, Environment: {Variables: {A: global, B: global}}}}
                 Resources:
                   Audit: {Type: AWS::SQS::Queue}
+                  Table: {Type: AWS::DynamoDB::Table, Properties: {TableName: first, TableName: orders}}
                   T:
                     Type: AWS::SNS::Topic
                     Connectors: {ToAudit: {Properties: {Destination: {Id: Audit}, Permissions: [Write]}}}
                   F:
                     Type: AWS::Serverless::Function
                     Properties:
-                      Environment: {Variables: {B: !GetAtt FRole.Arn, C: !ImportValue c, D: !Ref 'AWS::NoValue'}}
+                      Environment: {Variables: {B: !GetAtt FRole.Arn, C: !Ref Typo, E: !Ref Table, D: !Ref 'AWS::NoValue'}}
                       Events:
                         News: {Type: SNS, Properties: {Topic: !Ref T, SqsSubscription: true}}
                         Web: {Type: Api, Properties: {Path: !ImportValue path}}
@@ -261,7 +262,8 @@ class CloudFormationConverterTest {
         assertThat(at(converted, "/lambda").findValuesAsString("Timeout")).containsExactly("3", "20");
         assertThat(at(converted, "/lambda").findValuesAsString("queue")).containsExactly("FNewsQueue");
         TemplateResource function = converted.resources().get(0);
-        assertThat(function.environment()).isEqualTo(Map.of("A", "global", "B", "arn:aws:iam::111122223333:role/FRole"));
+        assertThat(function.environment())
+                .isEqualTo(Map.of("A", "global", "E", "orders", "B", "arn:aws:iam::111122223333:role/FRole"));
         assertThat(function.unresolved()).containsOnlyKeys("C");
         assertThat(converted.warnings()).isEmpty();
     }
@@ -279,7 +281,11 @@ class CloudFormationConverterTest {
                   F: {Type: AWS::Serverless::Function, Properties: {Events: {E: {Type: SQS, Properties: {%s}}}}}
                 """.formatted(properties), Map.of());
 
-        assertThat(problems.lines()).singleElement().asString().startsWith("t.yaml:3:").contains(text);
+        assertThat(problems.lines())
+                .singleElement()
+                .asString()
+                .startsWith("t.yaml:3:")
+                .contains(text);
     }
 
     @Test
@@ -294,8 +300,11 @@ class CloudFormationConverterTest {
     }
 
     private static String queues(int count, String name) {
-        return "Resources:\n" + lines(count, n -> "  Q%d: {Type: AWS::SQS::Queue, Properties: {QueueName: %s}}"
-                        .formatted(n, name.replace("NEXT", "Q" + (n + 1))))
+        return "Resources:\n"
+                + lines(
+                        count,
+                        n -> "  Q%d: {Type: AWS::SQS::Queue, Properties: {QueueName: %s}}"
+                                .formatted(n, name.replace("NEXT", "Q" + (n + 1))))
                 + "\n  Q" + count + ": {Type: AWS::SQS::Queue}";
     }
 
@@ -307,6 +316,9 @@ class CloudFormationConverterTest {
                 queues(2_000, "!GetAtt NEXT.QueueName"),
                 queues(1, "!Join [" + large + ", !Split [x, " + large + "]]"),
                 queues(1, "!Join [" + large + ", [" + "a,".repeat(5_000) + "a]]"),
+                queues(1, "!Split [" + large + ", " + large + "]"),
+                queues(1, "a, RedrivePolicy: [" + "!Ref Big,".repeat(5_000) + "]")
+                        + "\n  Big: {Type: AWS::SQS::Queue, Properties: {QueueName: " + large + "}}",
                 queues(1, "!Sub ['${a}${a}', {a: ".repeat(60) + "x" + "}]".repeat(60)),
                 queues(1, "!FindInMap [M, a, b]") + "\nMappings: {M: {a: {b: !FindInMap [M, a, b]}}}");
     }

@@ -115,10 +115,12 @@ public final class Policy {
     }
 
     private static void checkActions(Element actions) {
-        checkNumber(actions, actions.requiredItems().size(), "actions", STATEMENT, MAX_ACTIONS);
+        long ofSqs =
+                actions.requiredItems().stream().filter(Policy::isSqsAction).count();
+        checkNumber(actions, Math.toIntExact(ofSqs), "actions", STATEMENT, MAX_ACTIONS);
         for (Element action : actions.items()) {
             action.checkText(matches(ACTION), "must be * or an action such as sqs:SendMessage");
-            if (!action.text().regionMatches(true, 0, "sqs:", 0, "sqs:".length())) {
+            if (!isSqsAction(action)) {
                 continue;
             }
             String name = action.text().substring(action.text().indexOf(':') + 1);
@@ -129,6 +131,10 @@ public final class Policy {
                                 + String.join(", ", SqsPermissions.OWNER_ONLY) + ", not \"" + name + "\"");
             }
         }
+    }
+
+    private static boolean isSqsAction(Element action) {
+        return action.text().regionMatches(true, 0, "sqs:", 0, "sqs:".length());
     }
 
     /** The policy may name another queue as the resource, so that several queues can have the same document. */

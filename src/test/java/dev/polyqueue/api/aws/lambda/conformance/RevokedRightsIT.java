@@ -217,7 +217,8 @@ class RevokedRightsIT {
                 sqs:
                   queues:
                     - {name: %1$s-source, region: %2$s, deadLetterQueue: {name: %1$s-source-dead, maxReceiveCount: 1}}
-                """.formatted(name, Sns.REGION)), AccountMapping.AS_DECLARED).declarations());
+                """.formatted(name, Sns.REGION)), AccountMapping.AS_DECLARED)
+                .declarations());
 
         assertThat(canReceive(source)).isFalse();
         assertThat(canReceive(source + "-dead")).isTrue();
