@@ -182,13 +182,8 @@ export interface Polyqueue {
   /** Restarts the clock from its current time. */
   resume(): Promise<void>;
 
-  /** Saves all queues, topics and messages under a name. The snapshot lasts until the next reset. */
-  snapshot(name: string): Promise<void>;
-  /** Restores a snapshot. Clients stay connected. */
-  restore(name: string): Promise<void>;
-
   /**
-   * Waits for in-flight messages, removes all messages, faults and snapshots, and sets the clock to real time. Keeps
+   * Waits for in-flight messages, removes all messages and faults, and sets the clock to real time. Keeps
    * the queues and stops the test's triggers. Resolves to the number of messages that were still in flight when the
    * wait ended.
    */

@@ -220,14 +220,6 @@ class Polyqueue {
     await this.#call('POST', 'clock/resume');
   }
 
-  async snapshot(name) {
-    await this.#call('POST', `snapshots/${encodeURIComponent(name)}`);
-  }
-
-  async restore(name) {
-    await this.#call('POST', `snapshots/${encodeURIComponent(name)}/restore`);
-  }
-
   async reset() {
     await triggersOf.get(this).beforeReset();
     const { inFlight } = await this.#call('POST', 'reset', { wait: this.#resetTimeout });

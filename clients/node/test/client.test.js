@@ -141,12 +141,9 @@ test('the clock stands still and is moved', async (t) => {
   await account.resume();
 });
 
-test('a snapshot brings messages back, and a reset removes them', async (t) => {
+test('a reset removes messages and events', async (t) => {
   const { account, sqs, QueueUrl, send } = setUp(t);
   await send('one');
-  await account.snapshot('one-order');
-  await sqs.purgeQueue({ QueueUrl });
-  await account.restore('one-order');
 
   assert.equal((await sqs.receiveMessage({ QueueUrl })).Messages[0].Body, 'one');
   assert.equal(await account.reset(), 1);

@@ -662,16 +662,8 @@ class Polyqueue:
 
     # The state of the account
 
-    def snapshot(self, name: str) -> None:
-        """Saves all queues, topics and messages under a name. The snapshot lasts until the next reset."""
-        self._call("POST", f"snapshots/{_quote(name)}")
-
-    def restore(self, name: str) -> None:
-        """Restores a snapshot. Clients stay connected."""
-        self._call("POST", f"snapshots/{_quote(name)}/restore")
-
     def reset(self) -> int:
-        """Waits for in-flight messages, removes all messages, faults and snapshots, and sets the clock to real time.
+        """Waits for in-flight messages, removes all messages and faults, and sets the clock to real time.
 
         Keeps the queues and stops the test's triggers. Returns the number of messages that were still in flight when
         the wait ended.

@@ -157,11 +157,8 @@ def test_the_clock_stands_still_and_is_moved(account, orders):
     account.resume()
 
 
-def test_a_snapshot_brings_messages_back_and_a_reset_removes_them(account, orders):
+def test_a_reset_removes_messages_and_events(account, orders):
     orders.send_message(MessageBody="one")
-    account.snapshot("one-order")
-    orders.receive_messages()[0].delete()
-    account.restore("one-order")
 
     assert orders.receive_messages()[0].body == "one"
     assert account.reset() == 1

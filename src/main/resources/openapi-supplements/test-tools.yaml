@@ -165,16 +165,6 @@ operations:
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   resetAccount:
     parameters: {account: {example: '100000000001'}}
-  listSnapshots:
-    parameters: {account: {example: '100000000001'}}
-  keepSnapshot:
-    parameters: {name: {example: base}, account: {example: '100000000001'}}
-    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
-  deleteSnapshot:
-    parameters: {name: {example: base}, account: {example: '100000000001'}}
-  restoreSnapshot:
-    parameters: {name: {example: base}, account: {example: '100000000001'}}
-    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
 
 components:
   responses:

@@ -5,7 +5,6 @@ import { ask } from './dialog.js';
 import { copyButton, tags } from './elements.js';
 import { FaultsSection } from './faults.js';
 import { DEFAULT_ACCOUNTS, numberedAccount } from './route.js';
-import { snapshots } from './snapshots.js';
 
 const { a, button, code, dd, div, dl, dt, h1, h2, p, section, small } = tags;
 
@@ -14,7 +13,6 @@ const { a, button, code, dd, div, dl, dt, h1, h2, p, section, small } = tags;
  *   tools?: {
  *     clock: import('./clock.js').ReadClock,
  *     faults: ToolSchemas['FaultView'][],
- *     kept: ToolSchemas['Snapshot'][],
  *   },
  *   names?: { actions: string[], errors: string[] },
  *   failure?: string,
@@ -23,7 +21,7 @@ const { a, button, code, dd, div, dl, dt, h1, h2, p, section, small } = tags;
  */
 
 /**
- * The test tools for one account: its time, its faults and its snapshots.
+ * The test tools for one account: its time and its faults.
  *
  * @extends {Component<{ filters: Filters }, TestState>}
  */
@@ -60,14 +58,13 @@ export class TestScreen extends Component {
   async load() {
     const { account } = this.props.filters;
     try {
-      const [clock, { faults }, { snapshots: kept }] = await Promise.all([
+      const [clock, { faults }] = await Promise.all([
         get('/clock', { account }),
         get('/faults', { account }),
-        get('/snapshots', { account }),
       ]);
       if (account === this.props.filters.account) {
         this.setState({
-          tools: { clock: { ...clock, ahead: seconds(clock.offset), read: performance.now() }, faults, kept },
+          tools: { clock: { ...clock, ahead: seconds(clock.offset), read: performance.now() }, faults },
           failure: undefined,
         });
       }
@@ -118,7 +115,6 @@ export class TestScreen extends Component {
             preview: (by) => get('/clock/preview', { account: this.props.filters.account, by }),
           }),
           h(FaultsSection, { faults: tools.faults, names, change: this.change, act: this.act }),
-          snapshots(tools.kept, this.change, this.act),
           credentials(),
         ),
     ];
@@ -128,7 +124,7 @@ export class TestScreen extends Component {
     const { what, name } = this.named();
     ask({
       title: `Reset ${what}?`,
-      text: 'This deletes all messages, snapshots and faults, and resets the clock. Queues and topics are kept.',
+      text: 'This deletes all messages and faults, and resets the clock. Queues and topics are kept.',
       name,
       action: 'Reset',
       run: () => this.change('POST', '/reset'),
@@ -140,7 +136,7 @@ export class TestScreen extends Component {
     ask({
       title: `Delete everything in ${what}?`,
       text:
-        'This deletes all queues, topics, messages, snapshots and faults.' +
+        'This deletes all queues, topics, messages and faults.' +
         ' Queues that the server created at startup are re-created.',
       name,
       action: 'Delete',

@@ -21,7 +21,7 @@ public final class AdminRoutes {
     static final RequestMatcher PAGES = new OrRequestMatcher(CONSOLE_PAGES, pathPattern("/swagger-ui/**"));
 
     public static final RequestMatcher TEST_TOOLS = new OrRequestMatcher(
-            pathPattern("/_polyqueue/{tool:accounts|clock|events|faults|report|requests|reset|snapshots|triggers}/**"),
+            pathPattern("/_polyqueue/{tool:accounts|clock|events|faults|report|requests|reset|triggers}/**"),
             pathPattern("/_polyqueue/queues/*/{tool:idle|triggers}"));
 
     /** The console's pages, and the requests that they make. */

@@ -306,11 +306,8 @@ class JUnitClientIT {
     }
 
     @Test
-    void snapshotsAndResetsKeepTheQueues() {
+    void aResetKeepsTheQueues() {
         send("kept");
-        polyqueue.snapshot("full");
-        receiveAndDelete();
-        polyqueue.restore("full");
         assertThat(receive()).extracting(Message::body).containsExactly("kept");
 
         polyqueue.reset(Duration.ZERO);

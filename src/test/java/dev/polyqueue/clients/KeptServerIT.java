@@ -69,8 +69,8 @@ class KeptServerIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** Each shows {@link #STALE} or {@link #OTHER_ACCOUNT} after {@link #leaveTraces}. */
-    private static final List<String> VIEWS = List.of(
-            "queues", "topics", "accounts", "diagram", "tail", "clocks", "events", "requests", "faults", "snapshots");
+    private static final List<String> VIEWS =
+            List.of("queues", "topics", "accounts", "diagram", "tail", "clocks", "events", "requests", "faults");
 
     /** These hold nothing of an account, or messages that no queue refers to any more, which maintenance removes. */
     private static final Set<String> TABLES_THAT_KEEP_ROWS = Set.of(
@@ -582,7 +582,6 @@ class KeptServerIT {
         sqs(url, "SendMessage", "{'QueueUrl': '/000000000000/stale', 'MessageBody': 'stale'}");
         sqs(url, "CreateQueue", "{'QueueName': 'deleted'}");
         sqs(url, "DeleteQueue", "{'QueueUrl': '/000000000000/deleted'}");
-        call(url, "POST", "snapshots/stale", "");
         call(url, "POST", "clock/advance?account=" + OTHER_ACCOUNT, "{'by': '1h'}");
         call(url, "POST", "faults", "{'action': 'SendMessage', 'queue': 'stale', 'error': true}");
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Every {@code INSERT} in the engine names every column of its table. Dead letters, redrives and snapshots copy rows,
+ * Every {@code INSERT} in the engine names every column of its table. Dead letters and redrives copy rows,
  * in SQL or through records, and each copy ends in an {@code INSERT}. So whoever adds a column must decide in
  * each place what becomes of it. This checks the names, and not that the values are the right ones.
  */

@@ -93,27 +93,18 @@ class MessageMaintenanceIT {
         });
     }
 
-    /** The copies in a snapshot are stored under the ID that the queue had then. */
     @Test
-    void aDeletedAccountLeavesNoRowsAlthoughARestoreHasGivenItsQueueANewId() {
+    void aDeletedAccountLeavesNoRows() {
         AccountService accounts = server.bean(AccountService.class);
-        Queue original = engine.standard();
-        engine.send(original, "a");
-        accounts.takeSnapshot(original.account(), "kept");
-        engine.queues.delete(original.key());
-        accounts.restore(original.account(), "kept");
-        Queue restored = engine.queues.find(original.key()).orElseThrow();
-        engine.send(restored, "b");
-        assertThat(restored.id()).isNotEqualTo(original.id());
-        assertThat(EngineFixture.bodies(engine.receive(restored, 10))).containsExactly("a", "b");
+        Queue queue = engine.standard();
+        engine.send(queue, "a");
 
-        accounts.delete(original.account());
+        accounts.delete(queue.account());
         jdbc.update("UPDATE discarded_consumer_group SET since = since - 11000");
 
         removeUntil(maintenance::removeDiscarded, () -> {
             for (String table : new String[] {"delivery", "active_consumer_group"}) {
-                assertThat(jdbc.queryForList(
-                                "SELECT 1 FROM " + table + " WHERE queue_id IN (?, ?)", original.id(), restored.id()))
+                assertThat(jdbc.queryForList("SELECT 1 FROM " + table + " WHERE queue_id = ?", queue.id()))
                         .isEmpty();
             }
         });

@@ -178,40 +178,16 @@ class DeclaredFunctionsIT {
     }
 
     @Test
-    void aSnapshotRestoresFunctionsAndTriggersButNotWhatATestHasAttached() {
-        FunctionDefinition before = registry.current().definition(declared.function());
-        EventSourceMapping earlier = attach();
-        account.tools.post("snapshots/base", "");
-        service.detach(earlier.id().toString());
-        EventSourceMapping later = attach();
-        declare(FUNCTION.formatted("billing", "triggers: [{queue: orders, BatchSize: 1}]"));
-        declare(FUNCTION.formatted("other", "triggers: [{queue: orders}]"));
-
-        assertThat(account.tools.post("snapshots/base/restore", "").status()).isEqualTo(200);
-
-        assertThat(mappings()).containsExactlyInAnyOrder(declared, later);
-        assertThat(functions()).containsExactlyInAnyOrder(declared.function(), later.function());
-        assertThat(registry.current().definition(declared.function())).isEqualTo(before);
-    }
-
-    @Test
-    void aDeclaredTriggerDeliversAndDoesSoAgainAfterARestore() {
+    void aDeclaredTriggerDelivers() {
         try (FunctionEndpoint endpoint = new FunctionEndpoint()) {
             declare("""
                     sqs: {queues: [{name: mails}]}
                     lambda: {functions: [{name: mailer, endpoint: '%s', triggers: [{queue: mails}]}]}
                     """.formatted(endpoint.baseUrl()));
-            account.tools.post("snapshots/base", "");
-            account.tools.send("mails", "before");
+            account.tools.send("mails", "hello");
             assertThat(endpoint.awaitInvocations(1).get(0).target())
                     .isEqualTo("/2015-03-31/functions/mailer/invocations");
-            mappings().forEach(service::delete);
-
-            account.tools.post("snapshots/base/restore", "");
-            account.tools.send("mails", "after");
-
-            endpoint.awaitInvocations(2);
-            assertThat(endpoint.bodies()).containsExactly("before", "after");
+            assertThat(endpoint.bodies()).containsExactly("hello");
         }
     }
 

@@ -9,11 +9,6 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.SmallDisk;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,13 +97,12 @@ class SmallDiskIT {
     }
 
     @Test
-    void aBacklogStopsSendsAndSnapshotsButNotConsumers() throws Exception {
+    void aBacklogStopsSendsButNotConsumers() throws Exception {
         String queue = Clients.createQueue(sqs, "backlog");
 
         int accepted = fill(queue, 80);
 
         assertThat(server.output()).contains("The database is out of disk space", "MB are reserved");
-        assertThat(takeSnapshot()).isEqualTo(503);
         assertThat(drain(queue)).isEqualTo(accepted);
         sendWhenAccepted(queue);
         await("readiness").atMost(PATIENCE).until(server::ready);
@@ -223,14 +217,5 @@ class SmallDiskIT {
 
     private static void delete(String queue, Message message) {
         sqs.deleteMessage(delete -> delete.queueUrl(queue).receiptHandle(message.receiptHandle()));
-    }
-
-    private static int takeSnapshot() throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url() + "/_polyqueue/snapshots/full"))
-                .POST(BodyPublishers.noBody())
-                .build();
-        return HttpClient.newHttpClient()
-                .send(request, BodyHandlers.discarding())
-                .statusCode();
     }
 }

@@ -7,7 +7,7 @@ import java.util.UUID;
  * Has the messages of a queue delivered to a function. A queue and a function have one mapping at most.
  *
  * @param queue may have been deleted, or created anew
- * @param attached whether a test has attached it. A reset removes it, and snapshots leave it out
+ * @param attached whether a test has attached it. A reset removes it
  * @param modifiedAt epoch milliseconds, by the account's clock
  */
 public record EventSourceMapping(

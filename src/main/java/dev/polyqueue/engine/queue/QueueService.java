@@ -242,7 +242,7 @@ public class QueueService {
     }
 
     /**
-     * Updates the caches and listeners after a committed change to several queues, such as restoring a snapshot.
+     * Updates the caches and listeners after a committed change to several queues, such as resetting an account.
      *
      * @param before the queues before the change
      * @param after the queues that exist now

@@ -65,7 +65,7 @@ public record QueueSettings(
         /** By channel; a receive takes messages of one channel only, chosen at random unless the request names one. */
         CHANNEL("CHANNEL");
 
-        /** The value in {@code queue.bucketing} and in snapshots. */
+        /** The value in {@code queue.bucketing}. */
         @EnumeratedValue
         private final String columnValue;
 

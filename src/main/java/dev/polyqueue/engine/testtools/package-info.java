@@ -1,4 +1,4 @@
-/** The database side of the test tools: resetting an account, its snapshots, and moving its clock. */
+/** The database side of the test tools: resetting an account and moving its clock. */
 @NullMarked
 package dev.polyqueue.engine.testtools;
 

@@ -8,10 +8,8 @@ import dev.polyqueue.engine.citus.Shard;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the sequence numbers and deduplication IDs of FIFO topics. Uses SQL because they are written together with
@@ -57,11 +55,6 @@ public class FifoTopicRepository {
             ON CONFLICT (deduplication, scope, topic_id) DO UPDATE
               SET publication_id = EXCLUDED.publication_id, sequence = EXCLUDED.sequence, expires_at = EXCLUDED.expires_at
             """;
-
-    private static final String ALL_IDS = """
-            SELECT scope, deduplication, publication_id, sequence, expires_at FROM topic_deduplication
-            WHERE topic_id = :topicId AND %s AND expires_at > :now
-            """.formatted(USE_EXPIRY_INDEX);
 
     private static final String SEQUENCES = "SELECT topic_id, last_sequence FROM topic_sequence";
 
@@ -127,35 +120,6 @@ public class FifoTopicRepository {
                 new DeduplicationId(row.getString("scope"), row.getString("deduplication")),
                 new Published(row.getLong("publication_id"), row.getLong("sequence")),
                 row.getLong("expires_at"));
-    }
-
-    /**
-     * Serializes a topic's unexpired deduplication IDs for {@link #restore}.
-     *
-     * @param now epoch milliseconds
-     */
-    public String export(long topicId, long now) {
-        return JsonMapper.shared()
-                .writeValueAsString(jdbc.sql(ALL_IDS)
-                        .param("topicId", topicId)
-                        .param("now", now)
-                        .query((row, n) -> original(row))
-                        .list());
-    }
-
-    /**
-     * Adds exported deduplication IDs to a new topic.
-     *
-     * @param shift milliseconds to add to their expiry times
-     */
-    public void restore(long topicId, String exported, long shift) {
-        List<Original> originals = Stream.of(JsonMapper.shared().readValue(exported, Original[].class))
-                .map(kept -> new Original(kept.deduplicationId(), kept.published(), kept.expiresAt() + shift))
-                .toList();
-        originals.stream().mapToLong(each -> each.published().sequence()).max().ifPresent(last -> {
-            takeSequences(topicId, 1, last); // maintenance only visits topics that have a sequence row
-            storeIds(topicId, originals);
-        });
     }
 
     /** Stores deduplication IDs, which must be distinct. */

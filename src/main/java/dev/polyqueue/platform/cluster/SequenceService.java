@@ -1,7 +1,6 @@
 package dev.polyqueue.platform.cluster;
 
 import dev.polyqueue.engine.citus.Distribution;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,33 +16,35 @@ class SequenceService {
     /** Running servers may take IDs between the check and the repair. They cannot take this many. */
     private static final int MARGIN = 1_000;
 
-    /** For each sequence, the IDs that it must not return again. Some rows outlive their queue. */
-    private static final Map<String, String> IDS_IN_USE = Map.of(
-            "queue_number", """
-            SELECT max(id) FROM queue
-            UNION ALL SELECT max(queue_id) FROM discarded_consumer_group
-            UNION ALL SELECT max(queue_id) FROM move_task
-            UNION ALL SELECT jsonb_path_query(queues, '$[*].id')::bigint FROM snapshot""",
-            "consumer_group_number", """
-            SELECT max(consumer_group_id) FROM consumer_group
-            UNION ALL SELECT max(consumer_group_id) FROM discarded_consumer_group
-            UNION ALL SELECT jsonb_path_query(queues, '$[*].consumer_groups[*].consumer_group_id')::bigint FROM snapshot""",
-            "topic_number", "SELECT max(id) FROM topic",
-            "subscription_number", "SELECT max(id) FROM subscription");
+    /** Some rows outlive their queue. */
+    private static final String HIGHEST_QUEUE_ID = """
+            SELECT greatest(0, (SELECT max(id) FROM queue), (SELECT max(queue_id) FROM discarded_consumer_group),
+                            (SELECT max(queue_id) FROM move_task))
+            """;
 
-    /** The rows that outlive a topic by some minutes. On Citus they are left out, because a worker may be down. */
-    private static final String DELETED_TOPICS = """
-             UNION ALL SELECT max(topic_id) FROM topic_sequence
-            UNION ALL SELECT max(topic_id) FROM push""";
+    private static final String HIGHEST_CONSUMER_GROUP_ID = """
+            SELECT greatest(0, (SELECT max(consumer_group_id) FROM consumer_group),
+                            (SELECT max(consumer_group_id) FROM discarded_consumer_group))
+            """;
+
+    /** Some rows outlive their topic by a few minutes. */
+    private static final String HIGHEST_TOPIC_ID = """
+            SELECT greatest(0, (SELECT max(id) FROM topic), (SELECT max(topic_id) FROM topic_sequence),
+                            (SELECT max(topic_id) FROM push))
+            """;
+
+    /** Reads no distributed table, because a worker may be down. */
+    private static final String HIGHEST_TOPIC_ID_ON_CITUS = "SELECT greatest(0, max(id)) FROM topic";
+
+    private static final String HIGHEST_SUBSCRIPTION_ID = "SELECT greatest(0, max(id)) FROM subscription";
 
     /** Makes servers take turns, so that none sets a sequence back to the value that another has just set. */
     private static final String LOCK = "SELECT id FROM cluster FOR UPDATE";
 
-    /** The sequence is read after the snapshot was taken, so IDs that other servers take meanwhile do no harm. */
+    /** The sequence is read after the highest ID, so IDs that other servers take meanwhile do no harm. */
     private static final String RAISE = """
-            SELECT highest, setval(:sequence::regclass, highest + :margin)
-            FROM (SELECT max(id) AS highest FROM (%s) AS used(id)) AS in_use
-            WHERE highest > coalesce(pg_sequence_last_value(:sequence::regclass), 0)
+            SELECT setval(:sequence::regclass, :highest + :margin)
+            WHERE :highest > coalesce(pg_sequence_last_value(:sequence::regclass), 0)
             """;
 
     private final JdbcClient jdbc;
@@ -58,18 +59,24 @@ class SequenceService {
     @Transactional
     void raiseAboveIdsInUse() {
         jdbc.sql(LOCK).query(row -> {});
-        IDS_IN_USE.forEach((sequence, ids) -> {
-            boolean withDeletedTopics = sequence.equals("topic_number") && !distribution.citus();
-            jdbc.sql(RAISE.formatted(withDeletedTopics ? ids + DELETED_TOPICS : ids))
-                    .param("sequence", sequence)
-                    .param("margin", MARGIN)
-                    .query(row -> {
-                        log.warn(
-                                "Raised the sequence {} to {}, because it was behind the highest ID in use, {}",
-                                sequence,
-                                row.getLong("setval"),
-                                row.getLong("highest"));
-                    });
-        });
+        raise("queue_number", HIGHEST_QUEUE_ID);
+        raise("consumer_group_number", HIGHEST_CONSUMER_GROUP_ID);
+        raise("topic_number", distribution.citus() ? HIGHEST_TOPIC_ID_ON_CITUS : HIGHEST_TOPIC_ID);
+        raise("subscription_number", HIGHEST_SUBSCRIPTION_ID);
+    }
+
+    private void raise(String sequence, String selectHighestId) {
+        long highest = jdbc.sql(selectHighestId).query(Long.class).single();
+        jdbc.sql(RAISE)
+                .param("sequence", sequence)
+                .param("highest", highest)
+                .param("margin", MARGIN)
+                .query(Long.class)
+                .optional()
+                .ifPresent(raised -> log.warn(
+                        "Raised the sequence {} to {}, because it was behind the highest ID in use, {}",
+                        sequence,
+                        raised,
+                        highest));
     }
 }

@@ -37,7 +37,7 @@ class TestScreenBrowserIT {
     void openTheAccount() {
         queue = client.createQueue("orders");
         pages.open("test?account=" + client.account);
-        pages.seeText("Snapshots");
+        pages.seeText("No faults are active");
     }
 
     @Test
@@ -92,6 +92,7 @@ class TestScreenBrowserIT {
         pages.seeText("Fails with AccessDenied");
         assertThatThrownBy(() -> client.send(queue, "refused")).hasMessageContaining("requested by a test");
         pages.see(By.xpath("//td[.='1']/following-sibling::td[.='8']"));
+        pages.picture("test");
 
         pages.press("Remove");
         pages.seeText("No faults are active");
@@ -102,24 +103,6 @@ class TestScreenBrowserIT {
         pages.press("Add");
         pages.seeText("The first 2 entries fail with a non-retryable error");
         assertThatThrownBy(() -> client.send(queue, "refused")).hasMessageContaining("requested by a test");
-    }
-
-    @Test
-    void aSnapshotBringsBackADeletedQueue() {
-        client.send(queue, "kept");
-        pages.fill("Snapshot name", "base");
-        pages.press("Take snapshot");
-        pages.see(By.xpath("//td[.='base']"));
-        pages.picture("test");
-        client.sqs.deleteQueue(request -> request.queueUrl(queue));
-
-        pages.press("Restore");
-        pages.press("Restore"); // in the dialog
-        pages.seeNoText("Restore snapshot base?");
-
-        assertThat(client.get("/orders").at("/visible").intValue()).isEqualTo(1);
-        pages.press("Delete");
-        pages.seeText("A snapshot saves the account’s queues");
     }
 
     @Test

@@ -41,7 +41,6 @@ class ResetIT {
                 message -> message.queueUrl(fifo).messageBody("a").messageGroupId("a"));
         account.post("clock/advance", "{\"by\":\"1d\"}");
         sendInvoice.run();
-        account.post("snapshots/base", "");
         CompletableFuture<List<Message>> poll = account.beginReceive(queue);
         account.awaitWaitingReceive(TestServer.shared());
         account.post("faults", "{\"action\":\"SendMessage\",\"error\":\"AccessDenied\"}");
@@ -49,7 +48,6 @@ class ResetIT {
         Reply reset = account.post("reset", "");
 
         assertThat(reset.at("/inFlight").intValue()).isZero();
-        assertThat(account.get("snapshots").at("/snapshots")).isEmpty();
         assertThat(account.get("events").at("/events")).isEmpty();
         assertThat(account.get("clock").at("/offset").stringValue()).isEqualTo("PT0S");
         assertThat(account.receive(fifo)).isEmpty();

@@ -147,7 +147,7 @@ class ReturnToRealTimeIT {
     }
 
     @Test
-    void snapshotsAreUsableWheneverTheyWereTakenOrRestored() {
+    void anOciQueueThatWasCreatedInTheFutureIsUsable() {
         try (CreatedAccount account = CreatedAccount.with("")) {
             TestAccount tools = account.tools;
             tools.post("clock/advance", TOMORROW);
@@ -155,13 +155,8 @@ class ReturnToRealTimeIT {
             try (CreatedAccount declared = CreatedAccount.put(TestServer.shared(), tools.number, queues)) {
                 String jobs = declared.ocid("jobs");
                 account.put(jobs, "job");
-                tools.post("snapshots/base", "");
 
-                tools.post("snapshots/base/restore", "");
                 tools.request("DELETE", "clock", "");
-                assertThat(account.get(jobs)).containsExactly("job");
-
-                tools.post("snapshots/base/restore", "");
                 assertThat(account.get(jobs)).containsExactly("job");
             }
         }

@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.sns.model.PublishResponse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Events, checks, faults, the clock, resets and snapshots for the topics of SNS. */
+/** Events, checks, faults, the clock and resets for the topics of SNS. */
 class SnsToolsIT {
 
     private static final Map<String, String> RAW = Map.of("RawMessageDelivery", "true");
@@ -191,34 +191,6 @@ class SnsToolsIT {
     }
 
     @Test
-    void aSnapshotKeepsTopicsWithTheirAttributesFiltersAndDeduplicationIds() {
-        String topic = sns.topic("steps.fifo", Map.of("FifoTopic", "true", "DisplayName", "Steps"));
-        String all = subscribedQueue(topic, RAW);
-        String red = sns.queue();
-        String subscription = sns.subscribe(topic, "sqs", red, ONLY_RED);
-        PublishResponse first = publishOnce(topic);
-        Map<String, String> before = attributes(subscription);
-        assertThat(tools.post("snapshots/before", "").status()).isEqualTo(201);
-        sns.client.deleteTopic(request -> request.topicArn(topic));
-
-        assertThat(tools.post("snapshots/before/restore", "").status()).isEqualTo(200);
-
-        assertThat(sns.attributes(topic)).containsEntry("DisplayName", "Steps").containsEntry("FifoTopic", "true");
-        assertThat(attributes(subscription)).isEqualTo(before);
-        assertThat(publishOnce(topic).messageId()).isEqualTo(first.messageId());
-        PublishResponse next = sns.client.publish(request ->
-                request.topicArn(topic).message("next").messageGroupId("g").messageDeduplicationId("next"));
-        assertThat(next.sequenceNumber()).isGreaterThan(first.sequenceNumber());
-        assertThat(sns.bodies(all)).containsExactlyInAnyOrder("step", "next");
-        assertThat(sns.bodies(red)).isEmpty();
-
-        advance("1h");
-        assertThat(publishOnce(topic).messageId()).isNotEqualTo(first.messageId());
-        assertThat(tools.post("snapshots/before/restore", "").status()).isEqualTo(200);
-        assertThat(publishOnce(topic).messageId()).isEqualTo(first.messageId());
-    }
-
-    @Test
     void aFaultHitsOnlyItsTopicAndIsInTheJournal() {
         String orders = sns.topic("orders", Map.of());
         String queue = subscribedQueue(orders, RAW);
@@ -301,12 +273,6 @@ class SnsToolsIT {
     private PublishResponse publishOnce(String topic) {
         return sns.client.publish(request ->
                 request.topicArn(topic).message("step").messageGroupId("g").messageDeduplicationId("once"));
-    }
-
-    private Map<String, String> attributes(String subscription) {
-        return sns.client
-                .getSubscriptionAttributes(request -> request.subscriptionArn(subscription))
-                .attributes();
     }
 
     private static MessageAttributeValue text(String value) {

@@ -80,10 +80,9 @@ class SubscriptionDeadLettersIT {
     }
 
     @Test
-    void theConsoleShowsAndChangesThePolicyAndASnapshotKeepsIt() throws Exception {
+    void theConsoleShowsAndChangesThePolicy() throws Exception {
         try (CreatedAccount test = CreatedAccount.with(file(MISSING, "SIMPLIFIED"))) {
             TestAccount tools = test.tools;
-            assertThat(tools.post("snapshots/before", "").status()).isBetween(200, 299);
             Reply diagram = tools.get("diagram");
             assertThat(diagram.at("/edges/0/kind").asString()).isEqualTo("deadLetters");
             assertThat(diagram.at("/nodes/0/kind").asString()).isEqualTo("deadLetterQueue");
@@ -104,7 +103,8 @@ class SubscriptionDeadLettersIT {
             assertThat(tools.get("topics/news?api=MNS").at("/subscriptions/0").has("deadLetterQueue"))
                     .isFalse();
 
-            assertThat(tools.post("snapshots/before/restore", "").status()).isBetween(200, 299);
+            assertThat(setPolicy(tools, "{\"DeadLetterTargetQueue\":\"dead\"}").status())
+                    .isEqualTo(204);
 
             Reply topic = tools.get("topics/news?api=MNS");
             assertThat(topic.at("/subscriptions/0/deadLetterQueue/name").asString())

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** The route that attaches a handler to a queue, and when such a trigger ends. */
@@ -207,21 +208,15 @@ class TriggersIT extends TriggerFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "reset?wait=0s,true",
-        "reset?wait=0s,false",
-        "snapshots/empty/restore,true",
-        "snapshots/empty/restore,false"
-    })
-    void aLateOutcomeIsDiscarded(String path, boolean succeeds) {
+    @ValueSource(booleans = {true, false})
+    void aLateOutcomeIsDiscarded(boolean succeeds) {
         declaredEndpoint.start();
-        must("snapshots/empty", "");
         must("clock/advance", "{'by':'1h'}");
         CompletableFuture<Answer> late = hold(declaredEndpoint);
         send("declared", "before");
         declaredEndpoint.awaitInvocations(1);
 
-        must(path, "");
+        must("reset?wait=0s", "");
 
         declaredEndpoint.answering(SUCCESS);
         late.complete(succeeds ? SUCCESS : FAILURE);
@@ -229,21 +224,6 @@ class TriggersIT extends TriggerFixture {
         send("declared", "after");
         assertThat(awaitEvents("type=deleted&exactly=1", "body")).containsExactly("after");
         assertThat(events("queue=declared", "type")).containsExactly("sent", "received", "deleted");
-    }
-
-    @Test
-    void anAttachedTriggerOutlastsARestoreAndGetsTheRestoredMessages() {
-        send("orders", "kept");
-        must("snapshots/full", "");
-        attach("orders");
-        awaitEvents("type=deleted", "type");
-
-        must("snapshots/full/restore", "");
-
-        endpoint.awaitInvocations(2);
-        awaitEvents("type=deleted", "type");
-        assertThat(events("queue=orders", "type")).containsExactly("sent", "received", "deleted");
-        assertThat(endpoint.bodies()).containsExactly("kept", "kept");
     }
 
     private long countAttached() {

@@ -48,10 +48,6 @@ final class AdminStory extends Story {
                 send("CreateQueue", "triggering");
                 know("http://127.0.0.1:8080/invocations", HANDLER.get().url());
             }
-            case "restoreSnapshot" -> {
-                Operation keep = find(ApiDocument.TEST_TOOLS, "keepSnapshot");
-                caller.send(keep, keep.examples().get(0), text -> text);
-            }
             default -> {}
         }
     }

@@ -67,7 +67,7 @@ class SwaggerUiBrowserIT {
             case LAMBDA -> operations(document, "ListEventSourceMappings");
             case MNS_MANAGEMENT -> operations(document, "CreateQueue", "SetQueueAttributes");
             case CONSOLE -> operations(document, "addQueue", "listQueues");
-            case TEST_TOOLS -> operations(document, "advanceClock", "keepSnapshot");
+            case TEST_TOOLS -> operations(document, "advanceClock", "resetAccount");
             case SERVER -> operations(document, "localStackHealth");
         };
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.engine.testtools.AccountService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,19 +42,5 @@ class SubscriptionExpiryIT {
 
         assertThat(storedAfterTheJob(topic)).containsExactlyInAnyOrder("1", "renewed@example.com");
         assertThat(storedAfterTheJob(otherTopic)).containsExactly("other@example.com");
-    }
-
-    @Test
-    void aRestoredSubscriptionHasAsMuchTimeLeftAsInTheSnapshot() {
-        AccountService accounts = sns.server.bean(AccountService.class);
-        sns.subscribe(topic, "email", "ann@example.com", Map.of());
-        accounts.takeSnapshot(sns.account, "pending");
-        sns.advanceClock(Duration.ofDays(3));
-
-        accounts.restore(sns.account, "pending");
-
-        assertThat(storedAfterTheJob(topic)).hasSize(1);
-        sns.advanceClock(Duration.ofDays(2));
-        assertThat(storedAfterTheJob(topic)).isEmpty();
     }
 }

@@ -195,20 +195,16 @@ class MessageViewIT {
     }
 
     @Test
-    void snapshotsPurgesDeletedQueuesAndFillerAreLeftOut() {
+    void purgesDeletedQueuesAndFillerAreLeftOut() {
         account.tools.send(orders, "purged");
         account.tools.send(account.url("dead"), "kept");
         sendToGroup(account.url("steps.fifo"), "a", "deleted");
-        assertThat(account.tools.post("snapshots/base", "").at("/messages").intValue())
-                .isEqualTo(3);
         expect("body", "purged", "kept", "deleted");
 
         sqs.purgeQueue(purge -> purge.queueUrl(orders));
         sqs.deleteQueue(delete -> delete.queueUrl(account.url("steps.fifo")));
         expect("body", "kept");
 
-        account.tools.post("snapshots/base/restore", "");
-        expect("body", "purged", "kept", "deleted");
         assertThat(database.queryForList("SELECT id FROM delivery WHERE queue_id <= 0"))
                 .isNotEmpty();
         assertThat(database.queryForList("SELECT id FROM message WHERE queue_id <= 0"))

@@ -27,7 +27,11 @@ class MigrationChecksumsTest {
             "V5__message_view.sql",
             "33581859",
             "V6__reused_ids.sql",
-            "e53619e5");
+            "e53619e5",
+            "V7__no_snapshots.sql",
+            "b4c01a7a",
+            "V8__templates.sql",
+            "3ae26625");
 
     @Test
     void versionedMigrationsNeverChange() throws IOException {

@@ -413,18 +413,8 @@ public final class Polyqueue {
                 .toList();
     }
 
-    /** Saves the account's queues and messages under a name. The snapshot lasts until the next reset. */
-    public void snapshot(String name) {
-        tools.post("snapshots/" + encode(name), Map.of());
-    }
-
-    /** Restores queues and messages from a snapshot. Clients stay connected. */
-    public void restore(String name) {
-        tools.post("snapshots/" + encode(name) + "/restore", Map.of());
-    }
-
     /**
-     * Removes all faults, waits for in-flight messages, removes all messages and snapshots, and sets the clock to real
+     * Removes all faults, waits for in-flight messages, removes all messages, and sets the clock to real
      * time. Keeps the queues and stops the test's triggers. Later checks see nothing from before the reset.
      *
      * @see PolyqueueTest#resetTimeout

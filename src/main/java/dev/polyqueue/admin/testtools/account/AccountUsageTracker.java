@@ -1,8 +1,6 @@
 package dev.polyqueue.admin.testtools.account;
 
-import dev.polyqueue.admin.testtools.AccountState;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,42 +11,31 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/**
- * Resets an account's clock after an hour without test tool requests, in case its test ended without doing so. Also
- * reports which accounts are in use, so that their snapshots are kept.
- */
+/** Resets an account's clock after an hour without test tool requests, in case its test ended without doing so. */
 final class AccountUsageTracker {
 
     private static final long MAX_UNUSED_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final LongSupplier nanoTime;
-    private final Consumer<Set<String>> onUse;
-    private final List<AccountState> states;
+    private final Consumer<Set<String>> onUnused;
     private final Executor aMinuteLater;
     private final Map<String, Long> lastUse = new ConcurrentHashMap<>();
-    /** The accounts used since the last report to {@link #onUse}. */
-    private final Set<String> usedLately = ConcurrentHashMap.newKeySet();
-
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     /**
      * @param nanoTime like {@link System#nanoTime}
-     * @param onUse is called once a minute with the accounts used in that minute
-     * @param states the state to reset for unused accounts
+     * @param onUnused resets the clocks of the accounts that have become unused
      * @param aMinuteLater runs tasks with a delay of one minute
      */
-    AccountUsageTracker(
-            LongSupplier nanoTime, Consumer<Set<String>> onUse, List<AccountState> states, Executor aMinuteLater) {
+    AccountUsageTracker(LongSupplier nanoTime, Consumer<Set<String>> onUnused, Executor aMinuteLater) {
         this.nanoTime = nanoTime;
-        this.onUse = onUse;
-        this.states = List.copyOf(states);
+        this.onUnused = onUnused;
         this.aMinuteLater = aMinuteLater;
     }
 
     /** Records a request for the accounts. */
     void used(Set<String> accounts) {
         accounts.forEach(account -> lastUse.put(account, nanoTime.getAsLong()));
-        usedLately.addAll(accounts);
         schedule();
     }
 
@@ -66,8 +53,6 @@ final class AccountUsageTracker {
 
     private void check() {
         scheduled.set(false);
-        Set<String> used = Set.copyOf(usedLately);
-        usedLately.removeAll(used);
         long now = nanoTime.getAsLong();
         Set<String> unused = lastUse.entrySet().stream()
                 .filter(use -> now - use.getValue() >= MAX_UNUSED_NANOS)
@@ -78,10 +63,7 @@ final class AccountUsageTracker {
             schedule();
         }
         if (!unused.isEmpty()) {
-            states.forEach(state -> state.reset(unused));
-        }
-        if (!used.isEmpty()) {
-            onUse.accept(used);
+            onUnused.accept(unused);
         }
     }
 }

@@ -20,8 +20,8 @@ import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
-import dev.polyqueue.provisioning.TemplateResource.Kind;
 import dev.polyqueue.provisioning.TemplateResource;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import dev.polyqueue.provisioning.UploadedFile;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
@@ -84,16 +84,16 @@ class AccountsController {
             AccountLifecycle lifecycle,
             AccountProvisioner provisioner,
             QueueService queues,
- TopicService topics,
- List<TopicAdminAdapter> topicApis,
+            TopicService topics,
+            List<TopicAdminAdapter> topicApis,
             ApiRegistry apis,
             AccountUsageTracker usageTracker,
             DatabaseBulkhead database) {
         this.lifecycle = lifecycle;
         this.provisioner = provisioner;
         this.queues = queues;
- this.topics = topics;
- this.topicApis = topicApis;
+        this.topics = topics;
+        this.topicApis = topicApis;
         this.apis = apis;
         this.usageTracker = usageTracker;
         this.database = database;
@@ -106,7 +106,10 @@ class AccountsController {
      */
     record QueueDeclaration(
             @Nullable String queues,
-            @Size(max = 1_000, message = "must not be longer than {max} characters") @Nullable String fileName,
+
+            @Size(max = 1_000, message = "must not be longer than {max} characters") @Nullable
+            String fileName,
+
             @Nullable Map<String, @NotNull String> parameters) {}
 
     /**
@@ -242,7 +245,7 @@ class AccountsController {
     }
 
     /**
-     * Deletes everything in an account. Deletes all queues, topics, tasks, faults and snapshots, and returns the clock
+     * Deletes everything in an account. Deletes all queues, topics, tasks and faults, and returns the clock
      * to real time. Waiting receives fail. Queues that the server created in this account at startup are created again.
      *
      * @param account {@code default} for the default accounts of all APIs, or 12 digits
@@ -258,7 +261,7 @@ class AccountsController {
 
     /**
      * Empties an account for the next test. Ends all faults, and waits until no message is in flight. Consumers
-     * receive no new messages during the wait. Then removes all messages, deduplication IDs, pushes and snapshots, and
+     * receive no new messages during the wait. Then removes all messages, deduplication IDs and pushes, and
      * returns the clock to real time. Queues, consumer groups, topics, subscriptions and waiting receives are kept,
      * and declared resources that were deleted are recreated. From then on, checks see only later events and requests.
      *
@@ -298,7 +301,11 @@ class AccountsController {
                         apis.queueName(queue),
                         apis.of(queue).queueUrl(queue, request),
                         apis.of(queue).queueId(queue),
-                        logicalIds(resources, Kind.QUEUE, queue.key().provider(), queue.key().name()),
+                        logicalIds(
+                                resources,
+                                Kind.QUEUE,
+                                queue.key().provider(),
+                                queue.key().name()),
                         consumerGroups(queue)))
                 .toList();
         return new AccountView(
@@ -322,12 +329,16 @@ class AccountsController {
                 .findFirst()
                 .orElseThrow();
         String name = topic.key().name();
-        return new AccountTopic(api.api().name(), name, api.arn(topic), logicalIds(resources, Kind.TOPIC, provider, name));
+        return new AccountTopic(
+                api.api().name(), name, api.arn(topic), logicalIds(resources, Kind.TOPIC, provider, name));
     }
 
-    private static List<String> logicalIds(List<TemplateResource> resources, Kind kind, Provider provider, String name) {
+    private static List<String> logicalIds(
+            List<TemplateResource> resources, Kind kind, Provider provider, String name) {
         return resources.stream()
-                .filter(resource -> provider == Provider.AWS && resource.kind() == kind && resource.name().equals(name))
+                .filter(resource -> provider == Provider.AWS
+                        && resource.kind() == kind
+                        && resource.name().equals(name))
                 .flatMap(resource -> resource.aliases().stream())
                 .distinct()
                 .toList();

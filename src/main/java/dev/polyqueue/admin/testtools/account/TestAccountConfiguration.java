@@ -1,6 +1,5 @@
 package dev.polyqueue.admin.testtools.account;
 
-import dev.polyqueue.admin.testtools.AccountState;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.api.ApiRegistry;
@@ -72,17 +71,11 @@ class TestAccountConfiguration {
 
     @Bean
     AccountUsageTracker accountUsageTracker(
-            AccountService accounts,
-            ClockController clocks,
-            SnapshotsController snapshots,
-            WorkerPool testToolsPool,
-            ExecutorService accountExecutor) {
+            ClockController clocks, WorkerPool testToolsPool, ExecutorService accountExecutor) {
         // Returning a clock waits for the account executor, so it must not run there.
-        AccountState accountClocks = unused -> testToolsPool.run(() -> clocks.returnUnused(unused));
         return new AccountUsageTracker(
                 System::nanoTime,
-                accounts::markUsed,
-                List.of(accountClocks, snapshots),
+                unused -> testToolsPool.run(() -> clocks.returnUnused(unused)),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
     }
 

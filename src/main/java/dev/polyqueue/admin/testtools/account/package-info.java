@@ -1,4 +1,4 @@
-/** Test accounts: creating, resetting and deleting them, moving their clocks, and taking snapshots. */
+/** Test accounts: creating, resetting and deleting them, and moving their clocks. */
 @NullMarked
 package dev.polyqueue.admin.testtools.account;
 

@@ -215,30 +215,4 @@ final class EventLog {
     long droppedUntil() {
         return droppedUntil;
     }
-
-    /**
-     * Discards the events after the given number. A chunk that also has earlier ones is replaced with a shorter copy,
-     * because others may be reading it.
-     *
-     * @param discarded is called with each removed chunk, latest first
-     * @return the size of that copy in bytes; 0 if there is none
-     */
-    long truncate(long until, Consumer<Chunk> discarded) {
-        while (!chunks.isEmpty() && lastNumber() > until) {
-            Chunk last = chunks.removeLast();
-            discarded.accept(last);
-            if (last.firstNumber <= until) {
-                Chunk copy = new Chunk(this, last.firstNumber, last.followsReset, last.data.length);
-                last.read(0, (event, number) -> {
-                    if (number <= until) {
-                        copy.write(number, event);
-                    }
-                });
-                chunks.add(copy);
-                created.accept(copy);
-                return copy.bytes();
-            }
-        }
-        return 0;
-    }
 }

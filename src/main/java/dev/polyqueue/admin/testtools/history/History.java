@@ -253,24 +253,6 @@ public final class History implements AccountState, ServerState {
         bytes = 0;
     }
 
-    /** Discards the account's events after the given number. */
-    public synchronized void returnTo(long number, String name) {
-        Account account = accounts.get(name);
-        if (account != null) {
-            long copied = account.log.truncate(number, discarded -> {
-                chunks.removeLastOccurrence(discarded);
-                bytes -= discarded.bytes();
-            });
-            bytes += copied;
-            account.reader = null;
-            for (int i = 0; i < writtenIds.length; i++) {
-                if (writtenNumbers[i] > number) { // the message may still exist
-                    writtenIds[i] = 0;
-                }
-            }
-        }
-    }
-
     /** Adds events to an account's log. Readers see all of them or none. */
     void add(String name, List<LoggedEvent> events) {
         if (events.isEmpty()) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingMessages {
 
-    /** Has names, because a purge or a restore changes the IDs. */
+    /** Has names, because a purge changes the IDs. */
     private record Group(QueueKey queue, String name) {
 
         Group(InQueue source, ConsumerGroup group) {

@@ -13,11 +13,9 @@ import org.junit.jupiter.api.Test;
 class AccountUsageTrackerTest {
 
     private final List<Set<String>> reset = new ArrayList<>();
-    private final List<Set<String>> used = new ArrayList<>();
     private final Deque<Runnable> checks = new ArrayDeque<>();
     private long nanos = -5;
-    private final AccountUsageTracker accounts =
-            new AccountUsageTracker(() -> nanos, used::add, List.of(reset::add), checks::add);
+    private final AccountUsageTracker accounts = new AccountUsageTracker(() -> nanos, reset::add, checks::add);
 
     @Test
     void accountsAreResetAfterAnHourWithoutUse() {
@@ -31,16 +29,6 @@ class AccountUsageTrackerTest {
         pass(59);
         assertThat(reset).containsExactly(Set.of("a"), Set.of("b"));
         assertThat(checks).isEmpty();
-    }
-
-    @Test
-    void theStoreLearnsWhichAccountsAreInUse() {
-        accounts.used(Set.of("a"));
-        pass(2);
-        accounts.used(Set.of("b"));
-        pass(1);
-
-        assertThat(used).containsExactly(Set.of("a"), Set.of("b"));
     }
 
     private void pass(int minutes) {

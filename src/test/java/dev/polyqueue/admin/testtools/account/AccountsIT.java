@@ -205,7 +205,6 @@ class AccountsIT {
             TestAccount tools = account.tools;
             CompletableFuture<List<Message>> poll = tools.beginReceive(account.url("orders"));
             tools.awaitWaitingReceive(server);
-            tools.post("snapshots/base", "");
             tools.post("clock/freeze", "");
 
             assertThat(tools.request("DELETE", "accounts/" + tools.number, "").status())
@@ -217,7 +216,7 @@ class AccountsIT {
             assertThat(server.database().jdbc().queryForList("""
                     SELECT account FROM (
                       SELECT account FROM topic UNION ALL SELECT account FROM work_request
-                      UNION ALL SELECT account FROM snapshot UNION ALL SELECT account FROM account_clock
+                      UNION ALL SELECT account FROM account_clock
                       UNION ALL SELECT account FROM test_account) AS owned
                     WHERE account = ?
                     """, tools.number)).isEmpty();

@@ -128,35 +128,6 @@ class HistoryTest {
     }
 
     @Test
-    void laterEventsCanBeForgotten() {
-        send(1, 1);
-        delete(1);
-        long number = history.lastNumber();
-        send(2, 1);
-        delete(2);
-        send(3, 1);
-
-        history.returnTo(number - 1, queue.account());
-
-        List<MessageEvent> events = allEvents();
-        assertThat(events).extracting(MessageEvent::type).containsExactly(EventType.SENT);
-        assertThat(MessageCopy.of(events)).singleElement().matches(MessageCopy::isPending);
-    }
-
-    @Test
-    void aMessageHasItsBodyAfterTheEventWithItWasForgotten() {
-        send(1, 10);
-        history.returnTo(0, queue.account());
-        send(1, 10);
-
-        assertThat(history.read(Set.of(queue.account()), name -> 0).stream()
-                        .filter(event -> event.message().id() == 1)
-                        .toList())
-                .extracting(event -> event.message().body())
-                .containsExactly(new byte[10]);
-    }
-
-    @Test
     void listenersHearOfTheirAccountsUntilTheyEnd() {
         AtomicInteger heard = new AtomicInteger();
         Runnable end = history.listen(account, heard::incrementAndGet);

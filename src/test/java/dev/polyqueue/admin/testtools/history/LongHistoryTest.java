@@ -56,22 +56,6 @@ class LongHistoryTest {
         });
     }
 
-    @Test
-    void aRestoreDoesNotCopyTheEarlierHistory() {
-        send(orders, 100_000);
-        long snapshot = history.lastNumber();
-        send(orders, 20_000);
-
-        long restore = work(() -> history.returnTo(snapshot, orders.account()));
-
-        assertThat(restore).isLessThan(work(() -> history.sinceReset(account)) / 4);
-        send(orders, 1);
-        assertThat(history.sinceReset(account))
-                .hasSize(100_001)
-                .extracting(MessageEvent::number)
-                .endsWith(snapshot, history.lastNumber());
-    }
-
     /** @param round must purge {@link #SENDS} messages */
     private void assertReadsAboutAsFastAsSends(IntConsumer round) {
         send(orders, ROUNDS * SENDS);

@@ -353,20 +353,4 @@ class DeadLetterIT {
                     .containsExactly("c");
         }
     }
-
-    @Test
-    void aSnapshotKeepsThePolicyAndAMessageOfAFifoQueueThatIsInFlightForTheLastTime() throws Exception {
-        try (var account = new DeclaredQueues(source("fifo", 1), "{name: dead}")) {
-            account.send("source", "g", "x");
-            account.receiveOne("source");
-            String snapshot = "snapshots/before";
-            succeeded(account.tools().post(snapshot, "{}"));
-            account.sdk("source").delete();
-
-            succeeded(account.tools().post(snapshot + "/restore", "{}"));
-            account.advance("30s");
-
-            assertThat(bodies(account.receive("dead"))).containsExactly("x");
-        }
-    }
 }

@@ -189,13 +189,9 @@ class CreatedFunctionsIT {
     }
 
     @Test
-    void createdFunctionsAreInSnapshotsSurviveAResetAndEndWithTheirAccount() {
+    void createdFunctionsSurviveAResetAndEndWithTheirAccount() {
         create(client, "saved", 7);
-        callTestTools(HttpMethod.POST, "/snapshots/before");
-        delete(client, "saved");
-        create(client, "later", null);
 
-        callTestTools(HttpMethod.POST, "/snapshots/before/restore");
         callTestTools(HttpMethod.POST, "/reset");
         assertThat(client.listFunctions().functions())
                 .extracting(function -> function.functionName() + " " + function.timeout())

@@ -189,18 +189,6 @@ class FairQueuesIT {
         assertThat(sqs.bodies(dead)).hasSize(5).containsOnly("noisy");
     }
 
-    @Test
-    void aRestoredSnapshotKeepsTheGroups() {
-        makeNoisy(queue);
-        send(queue, "quiet", 1);
-        assertThat(tools().post("snapshots/fair", "").status()).isLessThan(300);
-        take(queue, 1);
-
-        assertThat(tools().post("snapshots/fair/restore", "").status()).isLessThan(300);
-
-        assertThat(bodies(take(queue, 1))).containsExactly("quiet");
-    }
-
     private TestAccount tools() {
         return TestAccount.on(sqs.server, sqs.account);
     }
