@@ -454,7 +454,6 @@ class ArchitectureTest {
                     "platform.http.JsonBody",
                     // Trees of what the server has written itself
                     "engine.sql.JsonMapConverter",
-                    "engine.topic.FifoTopicRepository",
                     "platform.database.DatabaseStatistics",
                     "api.oci.resource.DefinedTags",
                     "api.oci.resource.DeletedResourceFinder",
@@ -527,7 +526,7 @@ class ArchitectureTest {
             .and(
                     not(
                             nameMatching(
-                                    ".*\\.(ApiDocument|FilterVisitor|JsonApi|Limits|LingeringSocketFactory|PasswordFile|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
+                                    ".*\\.(ApiDocument|FifoTopicRepository|FilterVisitor|JsonApi|Limits|LingeringSocketFactory|PasswordFile|LoginPaths|FilterExpressionValidator|TagsValidator|OciResource|CapabilityDetails|MessageGroupLocks|MessageMaintenanceService|MnsPushRequests|ServerProtocol|OpenApiConfiguration|QueueLoader|TestToolsPaths)")))
             .should(new ArchCondition<JavaClass>("be used by another package") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {

@@ -63,7 +63,7 @@ class InsertedColumnsIT {
                 inserts.addAll(find(file.getFileName().toString(), Files.readString(file)));
             }
         }
-        assertThat(inserts).extracting(Insert::table).contains("delivery", "fifo_delivery", "queue");
+        assertThat(inserts).extracting(Insert::table).contains("delivery", "fifo_delivery", "push");
 
         List<String> omissions = omissions(inserts);
 

@@ -202,7 +202,8 @@ class SchemaIT {
 
     @Test
     void anUpgradeDiscardsTheConsumerGroupsThatOnlySnapshotsHeld() throws SQLException {
-        flyway("db/migration", target).target("6").load().migrate();
+        new SchemaMigration(target, null)
+                .migrate(flyway("db/migration", target).target("6").load());
         execute("""
                 INSERT INTO snapshot (account, name, taken_at, used_at, topics, messages, queues)
                 VALUES ('a', 'empty', 0, 0, '[]', 0, '[]'), ('a', 'full', 0, 0, '[]', 2, '[{"consumer_groups": [
