@@ -245,7 +245,7 @@ class AccountsController {
     }
 
     /**
-     * Deletes everything in an account. Deletes all queues, topics, tasks, faults and snapshots, and returns the clock
+     * Deletes everything in an account. Deletes all queues, topics, tasks and faults, and returns the clock
      * to real time. Waiting receives fail. Queues that the server created in this account at startup are created again.
      *
      * @param account {@code default} for the default accounts of all APIs, or 12 digits
@@ -261,7 +261,7 @@ class AccountsController {
 
     /**
      * Empties an account for the next test. Ends all faults, and waits until no message is in flight. Consumers
-     * receive no new messages during the wait. Then removes all messages, deduplication IDs, pushes and snapshots, and
+     * receive no new messages during the wait. Then removes all messages, deduplication IDs and pushes, and
      * returns the clock to real time. Queues, consumer groups, topics, subscriptions and waiting receives are kept,
      * and declared resources that were deleted are recreated. From then on, checks see only later events and requests.
      *
