@@ -185,11 +185,12 @@ class RestoreIT {
                 ALTER TABLE queue DROP CONSTRAINT queue_provider_account_region_name_key;
                 UPDATE queue SET name = 'not loaded: ' || name
                 """);
-        CompletableFuture<?> longPoll = Background.call(() -> {
-            queue.receiveOne(); // the backup still has it visible
-            return queue.receive(1, 20).get(0).body();
-        });
+        queue.receiveOne(); // the backup still has it visible
+        CompletableFuture<?> longPoll =
+                Background.call(() -> queue.receive(1, 20).get(0).body());
         node.admin().awaitLongPoll();
+        // Only a long poll that has found nothing once outlasts a failure. This receive ends after that has happened
+        assertThat(queue.receive(1, 0)).isEmpty();
 
         replaceDatabase();
 

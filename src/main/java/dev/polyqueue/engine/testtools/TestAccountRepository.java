@@ -16,7 +16,8 @@ class TestAccountRepository {
             INSERT INTO test_account (account, queues, template_resources, temporary, used_at)
             VALUES (:account, :queues, :templateResources, :temporary, :now)
             ON CONFLICT (account) DO UPDATE
-              SET queues = EXCLUDED.queues, template_resources = EXCLUDED.template_resources, used_at = EXCLUDED.used_at
+              SET queues = EXCLUDED.queues, template_resources = EXCLUDED.template_resources,
+                  temporary = test_account.temporary, used_at = EXCLUDED.used_at
             """;
 
     private static final String QUEUES = "SELECT queues FROM test_account WHERE account = :account";

@@ -136,8 +136,10 @@ public class MappingService {
     public UUID attach(FunctionKey function, String endpoint, @Nullable Integer concurrency) {
         checkConcurrency(concurrency);
         RemoteFunction.Handler handler = new RemoteFunction.Handler(UUID.randomUUID(), endpoint, concurrency);
-        functions.setHandler(function, handler).orElseThrow(LambdaError.NOT_FOUND::exception);
-        return handler.id();
+        return functions
+                .setHandler(function, handler)
+                .map(set -> handler.id())
+                .orElseThrow(LambdaError.NOT_FOUND::exception);
     }
 
     private static void checkConcurrency(@Nullable Integer concurrency) {
