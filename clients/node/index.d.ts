@@ -28,8 +28,10 @@ export class CheckFailed extends Error {}
 export type Duration = string;
 
 export interface AccountOptions {
-  /** A queue file: a path relative to the working directory, or a file URL. */
+  /** A queue file, or a CloudFormation or SAM template: a path relative to the working directory, or a file URL. */
   queues?: string | { readonly href: string };
+  /** Values for the template's parameters and imports, such as { Stage: 'test' }. */
+  parameters?: Readonly<Record<string, string>>;
   /**
    * - 'shared': a new account for all tests in a file, reset after each test. The default for usePolyqueue.
    * - 'per-test': a new account for one test. The default for createAccount; usePolyqueue does not support it.
@@ -68,12 +70,22 @@ export interface Polyqueue {
    */
   readonly ociConfigFile: string;
   /** Environment variables that point SQS, SNS, STS and Lambda clients here, and set Alibaba SDK credentials. */
-  readonly environment: Record<string, string>;
+  readonly sdkEnvironment: Record<string, string>;
   /** The endpoint, region and credentials as AWS SDK client options: new SQSClient(polyqueue.aws) */
   readonly aws: { endpoint: string; region: string; credentials: { accessKeyId: string; secretAccessKey: string } };
 
-  /** Returns the URL of an existing SQS queue. */
+  /** Returns the URL of an existing SQS queue, by its name or its logical ID in a template. */
   queueUrl(name: string): string;
+  /** Returns the ARN of an existing SNS or MNS topic, by its name or its logical ID in a template. */
+  topicArn(name: string): string;
+  /**
+   * Returns the environment variables that a template gives the function with this logical ID or name, with references
+   * resolved. If a variable has no value, such as an import that no parameter supplies, reading it or copying the
+   * object throws. Throws CheckFailed if no template has this function.
+   *
+   * @example Object.assign(process.env, polyqueue.environment('Billing'))
+   */
+  environment(functionName: string): Readonly<Record<string, string>>;
   /** Returns the OCID of an existing OCI queue. */
   queueId(name: string): string;
   /** Returns the OCID of an OCI queue's consumer group. `name` is its display name, or 'primary'. */
@@ -128,6 +140,9 @@ export interface Polyqueue {
    * Invokes a Lambda handler with messages from an SQS queue, like an event source mapping. Rejects with CheckFailed if
    * the server cannot reach this process, for example from a container or another machine.
    *
+   * Instead of a queue, you can name a template's function. The handler then gets that function's SQS and SNS events
+   * with the template's settings, so `concurrency` is the only option.
+   *
    * The trigger stops when the test ends or you call `reset`. If you attach it outside a test, such as in beforeAll, it
    * lasts until the file's last test ends or you stop it.
    *
@@ -137,7 +152,7 @@ export interface Polyqueue {
    * @example await polyqueue.trigger('orders', handler, { batchSize: 5 })
    */
   trigger<Event = SqsEvent, Context = LambdaContext>(
-    queue: string,
+    queueOrFunction: string,
     handler: (event: Event, context: Context, callback: (error?: unknown, result?: unknown) => void) => unknown,
     options?: TriggerOptions,
   ): Promise<Trigger>;

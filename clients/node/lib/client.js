@@ -5,14 +5,16 @@
 const { mkdtempSync, readFileSync, rmSync, writeFileSync } = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join } = require('node:path');
-const { URL, URLSearchParams } = require('node:url');
+const { URL, URLSearchParams, fileURLToPath } = require('node:url');
 const { run, runSync, serverUrl } = require('./bridge');
+const { shared } = require('./main-context');
 const { Triggers } = require('./triggers');
 const { sdkVariables } = require('./variables');
 
 const RESPONSE_MILLIS = 120_000;
 const LONGEST_WAIT_MILLIS = 600_000; // the server's limit
 
+const ACCOUNT = ['url', 'queues', 'parameters', 'account', 'resetTimeout'];
 const ACCOUNT_MODES = ['per-test', 'shared', 'default'];
 const COUNT = ['atLeast', 'exactly', 'wait', 'settle', 'allowPending'];
 const EVENT = [
@@ -65,11 +67,13 @@ class Polyqueue {
   #closed = false;
 
   constructor(options) {
-    const { url, queues, account, resetTimeout } = checked(options, ['url', 'queues', 'account', 'resetTimeout']);
+    const { url, queues, parameters, account, resetTimeout } = checked(options, ACCOUNT);
     if (![undefined, ...ACCOUNT_MODES].includes(account))
       throw new TypeError(`account must be one of ${ACCOUNT_MODES.join(', ')}, not '${account}'`);
     const isDefault = account === 'default';
-    const body = { queues: queues && readFileSync(queues, 'utf8') };
+    if (parameters && !queues) throw new TypeError('parameters has no effect without a template in queues');
+    const fileName = queues?.href ? fileURLToPath(queues.href) : queues;
+    const body = { queues: fileName && readFileSync(fileName, 'utf8'), fileName, parameters };
     this.#connect(url ?? serverUrl());
     this.#resetTimeout = resetTimeout ?? (process.env.POLYQUEUE_RESET_TIMEOUT || '3s');
     unfinished.set(this, new Set());
@@ -79,6 +83,9 @@ class Polyqueue {
       : this.#callSync('POST', 'accounts', {}, body);
     for (const name of ['account', 'region', 'accessKeyId', 'secretAccessKey', 'tenancyId']) this[name] = created[name];
     if (isDefault) this.#resetSync();
+    // Not console.log, which would mix with a reporter's output
+    for (const note of unprinted(created.notes)) process.stderr.write(`Polyqueue: ${note}\n`);
+    for (const warning of unprinted(created.warnings)) console.warn(`Polyqueue warning: ${warning}`);
   }
 
   #connect(url) {
@@ -92,7 +99,7 @@ class Polyqueue {
     }
   }
 
-  get environment() {
+  get sdkEnvironment() {
     return { ...sdkVariables(this), AWS_REGION: this.region, AWS_DEFAULT_REGION: this.region };
   }
 
@@ -108,6 +115,25 @@ class Polyqueue {
 
   queueUrl(name) {
     return this.#queue(name, 'url', 'SQS').url;
+  }
+
+  topicArn(name) {
+    const { topics } = this.#callSync('GET', `accounts/${this.account}`);
+    return named(name, topics, `Account ${this.account}`, 'topic', 'arn').arn;
+  }
+
+  environment(functionName) {
+    const path = `functions/${encodeURIComponent(functionName)}/environment`;
+    const { variables, unresolved } = this.#callSync('GET', path, { account: this.account });
+    for (const [name, reason] of Object.entries(unresolved)) {
+      Object.defineProperty(variables, name, {
+        enumerable: true,
+        get() {
+          throw new Error(`Cannot read ${name}: ${reason}`);
+        },
+      });
+    }
+    return Object.freeze(variables);
   }
 
   queueId(name) {
@@ -303,9 +329,20 @@ function writeOciConfig({ profile, privateKey }) {
   return directory;
 }
 
-/** Returns the only queue or consumer group with a name. */
+/** Returns the lines about templates that this process has not printed yet, and remembers them. */
+function unprinted(lines) {
+  shared.printed ??= new Set();
+  return lines.filter((line) => !shared.printed.has(line) && shared.printed.add(line));
+}
+
+/** Returns the only candidate with a name, or else with that logical ID, or else with it plus the CDK's hash. */
 function named(name, all, owner, kind, address) {
-  const found = all.filter((each) => each.name === name);
+  const found =
+    [
+      all.filter((each) => each.name === name),
+      all.filter((each) => each.logicalIds?.indexOf(name) === 0),
+      all.filter((each) => each.logicalIds?.includes(name)),
+    ].find((matching) => matching.length > 0) ?? [];
   if (found.length === 0)
     throw new TypeError(
       `${owner} has no ${kind} named ${name}. Its ${kind}s are [${all.map((each) => each.name).join(', ')}]`,

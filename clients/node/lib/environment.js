@@ -41,7 +41,7 @@ function isolate() {
 }
 
 /** Points SDKs at an account, in this process and its children. Returns a function that restores the variables. */
-function pointAt({ environment }) {
+function pointAt({ sdkEnvironment: environment }) {
   // Under Jest, process.env is a copy, and child processes inherit the original
   const restoreCopy = process.env === mainProcess.env ? undefined : redirect(process.env, environment);
   const restoreProcess = redirectProcess(environment);

@@ -6,9 +6,11 @@ import decimal
 import http.client
 import json
 import os
+import sys
 import tempfile
 import urllib.parse
-from collections.abc import Mapping, Sequence
+import warnings
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Literal
 
@@ -65,6 +67,20 @@ class PolyqueueWarning(UserWarning):
     """A server warning about a test's account."""
 
 
+_printed: set[str] = set()
+
+
+def _print_once(notes: list[str], template_warnings: list[str]) -> None:
+    """Reports on a template that was loaded without the fixtures."""
+    for note in notes:
+        if note not in _printed:
+            print(f"Polyqueue: {note}", file=sys.stderr)
+    for warning in template_warnings:
+        if warning not in _printed:
+            warnings.warn(PolyqueueWarning(warning), stacklevel=3)
+    _printed.update(notes, template_warnings)
+
+
 class Polyqueue:
     """An account on a Polyqueue server. Use the ``polyqueue`` fixture, or create one: ``with Polyqueue(url) as p``.
 
@@ -74,7 +90,8 @@ class Polyqueue:
 
     Args:
         url: the server's URL. If the server requires a login, include an operator's ``name:password@``.
-        queues: the path to a queue file.
+        queues: the path to a queue file, or to a CloudFormation or SAM template.
+        parameters: values for the template's parameters and imports, such as ``{"Stage": "test"}``.
         account: pass "default" to reset and use the default accounts instead of creating a new one.
         reset_timeout: how long a reset waits for in-flight messages. Defaults to ``POLYQUEUE_RESET_TIMEOUT``, or 3
             seconds.
@@ -101,9 +118,14 @@ class Polyqueue:
         url: str,
         *,
         queues: str | Path | None = None,
+        parameters: Mapping[str, str] | None = None,
         account: Literal["default"] | None = None,
         reset_timeout: Duration | None = None,
+        _root: Path = Path(),
+        _report: Callable[[list[str], list[str]], None] = _print_once,
     ) -> None:
+        if parameters and not queues:
+            raise ValueError("parameters has no effect without a template in queues")
         if account not in (None, "default"):
             raise ValueError(f'account must be "default" or None, not {account!r}')
         self._server = _Connection(url)
@@ -111,7 +133,11 @@ class Polyqueue:
         self._oci_directory: tempfile.TemporaryDirectory[str] | None = None
         self._timeout = os.environ.get("POLYQUEUE_TIMEOUT") or "10s"
         self._reset_timeout = _first(reset_timeout, os.environ.get("POLYQUEUE_RESET_TIMEOUT") or "3s")
-        body = {"queues": Path(queues).read_text(encoding="utf-8") if queues else None}
+        body = {
+            "queues": (_root / queues).read_text(encoding="utf-8") if queues else None,
+            "fileName": str(queues) if queues else None,
+            "parameters": dict(parameters) if parameters else None,
+        }
         created = self._server.call("PUT" if account else "POST", "accounts/default" if account else "accounts", body)
         self.endpoint = self._server.url
         self.account = created["account"]
@@ -121,6 +147,7 @@ class Polyqueue:
         self.tenancy_id = created["tenancyId"]
         if account:
             self._call("POST", "reset", wait="0s")
+        _report(created["notes"], created["warnings"])
 
     def __enter__(self) -> "Polyqueue":
         return self
@@ -134,7 +161,7 @@ class Polyqueue:
     # Clients
 
     @property
-    def environment(self) -> dict[str, str]:
+    def sdk_environment(self) -> dict[str, str]:
         """Environment variables that point SQS, SNS, STS and Lambda clients here, and set Alibaba SDK credentials."""
         return {
             **endpoint_variables(self.endpoint),
@@ -171,8 +198,13 @@ class Polyqueue:
         return os.path.join(self._oci_directory.name, "config")
 
     def queue_url(self, name: str) -> str:
-        """Returns the URL of an existing SQS queue."""
+        """Returns the URL of an existing SQS queue, by its name or its logical ID in a template."""
         return str(self._queue(name, "url", "SQS")["url"])
+
+    def topic_arn(self, name: str) -> str:
+        """Returns the ARN of an existing SNS or MNS topic, by its name or its logical ID in a template."""
+        topics = self._server.call("GET", f"accounts/{self.account}")["topics"]
+        return str(_named(name, topics, f"Account {self.account}", "topic", "arn")["arn"])
 
     def queue_id(self, name: str) -> str:
         """Returns the OCID of an existing OCI queue."""
@@ -490,6 +522,21 @@ class Polyqueue:
 
     # Functions
 
+    def environment(self, function: str) -> Mapping[str, str]:
+        """Returns the environment variables that a template gives a function, with references resolved.
+
+        The mapping is read-only. If a variable has no value, such as an import that no parameter supplies, reading it
+        or copying the mapping raises ValueError.
+
+        Args:
+            function: the function's logical ID or name.
+
+        Raises:
+            CheckFailed: if no template has this function.
+        """
+        found = self._call("GET", f"functions/{_quote(function)}/environment")
+        return _FunctionEnvironment(found["variables"], found["unresolved"])
+
     def trigger(
         self,
         queue: str,
@@ -505,6 +552,9 @@ class Polyqueue:
 
         ``trigger("orders", handler, batch_size=5)``
 
+        Instead of a queue, you can name a template's function: ``trigger("Billing", handler)``. The handler then gets
+        that function's SQS and SNS events with the template's settings, so only ``concurrency`` can be set.
+
         The trigger stops when the test ends or you call :meth:`reset`. If a class, module or session fixture attaches
         it, it lasts as long as that fixture.
 
@@ -512,7 +562,7 @@ class Polyqueue:
         batch rather than the test, and appears as the ``reason`` in "invokeFailed" events.
 
         Args:
-            queue: the queue's name.
+            queue: the name or logical ID of a queue or function.
             handler: a function that takes Lambda's event and context.
             batch_size: the maximum number of messages per event. Defaults to 10. A larger batch requires a batching
                 window.
@@ -745,6 +795,28 @@ class Fault:
         self._account._call("DELETE", f"faults/{self.id}")
 
 
+class _FunctionEnvironment(Mapping[str, str]):
+    def __init__(self, variables: dict[str, str], unresolved: dict[str, str]) -> None:
+        self._variables, self._unresolved = variables, unresolved
+
+    def __getitem__(self, name: str) -> str:
+        if name in self._unresolved:  # not a KeyError, which get() would hide
+            raise ValueError(f"Cannot read {name}: {self._unresolved[name]}")
+        return self._variables[name]
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._variables or name in self._unresolved
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._variables | self._unresolved)
+
+    def __len__(self) -> int:
+        return len(self._variables) + len(self._unresolved)
+
+    def __repr__(self) -> str:
+        return f"<environment {self._variables}, unresolved: {list(self._unresolved)}>"
+
+
 class _Connection:
     """Uses http.client, which ignores proxy settings."""
 
@@ -798,8 +870,12 @@ def _write_oci_config(contents: Json) -> "tempfile.TemporaryDirectory[str]":
 
 
 def _named(name: str, candidates: list[Json], owner: str, kind: str, address: str) -> Json:
-    """Returns the only queue or consumer group with a name."""
-    found = [each for each in candidates if each["name"] == name]
+    """Returns the only candidate with a name, or else with that logical ID, or else with it plus the CDK's hash."""
+    found = (
+        [each for each in candidates if each["name"] == name]
+        or [each for each in candidates if name in each.get("logicalIds", [])[:1]]
+        or [each for each in candidates if name in each.get("logicalIds", [])]
+    )
     if not found:
         names = ", ".join(each["name"] for each in candidates)
         raise ValueError(f"{owner} has no {kind} named {name}. Its {kind}s are [{names}]")

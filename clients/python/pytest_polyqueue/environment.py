@@ -43,7 +43,7 @@ AWS_ENDPOINT = re.compile(r".*\.(amazonaws\.com(\.cn)?|api\.aws)/?")
 @contextlib.contextmanager
 def pointing_at(account: Polyqueue) -> Iterator[None]:
     """Sets the variables of an account, and restores the earlier ones at the end."""
-    with _credentials(account.environment | _proxy_exception(account.endpoint)):
+    with _credentials(account.sdk_environment | _proxy_exception(account.endpoint)):
         yield
 
 

@@ -6,7 +6,7 @@ import os
 import shutil
 import sys
 import weakref
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Generator, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +16,7 @@ from .client import CheckFailed, Polyqueue, PolyqueueWarning
 from .environment import clients_without_account, dead_endpoints, dummy_keys, keeping_keys_under_moto, pointing_at
 from .moto_requests import leaving_requests_to_moto
 from .server import Server
-from .settings import chosen_settings
+from .settings import chosen_settings, template_parameters
 from .trigger import Trigger
 
 # Tells the workers of pytest-xdist the settings of the server that they inherit
@@ -74,6 +74,8 @@ class Run:
         )
         self.fixture_names: set[str] = set()  # the fixtures of the tests that use Polyqueue
         self.live_fixtures: set[object] = set()  # those that are set up and outlast a test
+        self.notes: dict[str, None] = {}  # what the server said about the templates, in order
+        self._template_warnings: dict[str, bool] = {}  # whether a test has reported each
         default_mode = "shared" if config.getini("polyqueue_queues") else "per-test"
         self.mode = config.getini("polyqueue_account") or default_mode
         if self.mode not in ACCOUNT_MODES:
@@ -144,17 +146,34 @@ class Run:
         with capture.global_and_fixture_disabled() if capture else contextlib.nullcontext():
             print(line, file=sys.stderr, flush=True)
 
-    def create_account(self, queues: str | Path | None = None, *, default: bool = False) -> Polyqueue:
+    def create_account(
+        self, queues: str | Path | None = None, *, parameters: Mapping[str, str] | None = None, default: bool = False
+    ) -> Polyqueue:
         self._has_had_account = True
-        file = queues or self._config.getini("polyqueue_queues")
+        if not queues:  # the configured parameters belong to the configured template
+            queues = self._config.getini("polyqueue_queues")
+            parameters = {**template_parameters(self._config.getini("polyqueue_parameters")), **(parameters or {})}
         account = Polyqueue(
             self.url(),
-            queues=self._config.rootpath / file if file else None,
+            queues=queues,
+            parameters=parameters,
             account="default" if default else None,
             reset_timeout=self._config.getini("polyqueue_reset_timeout") or None,
+            _root=self._config.rootpath,
+            _report=self._remember,
         )
         self._endpoint = account.endpoint
         return account
+
+    def _remember(self, notes: list[str], warnings: list[str]) -> None:
+        self.notes |= dict.fromkeys(notes)
+        self._template_warnings = dict.fromkeys(warnings, False) | self._template_warnings
+
+    def take_template_warnings(self) -> list[str]:
+        """Returns each warning only once in a run."""
+        new = [warning for warning, reported in self._template_warnings.items() if not reported]
+        self._template_warnings |= dict.fromkeys(new, True)
+        return new
 
     def session_account(self) -> Polyqueue:
         if not self._session_account:
@@ -178,7 +197,8 @@ ACCOUNT = pytest.StashKey[Polyqueue]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addini("polyqueue_queues", "The queue file for the tests, relative to the root directory")
+    parser.addini("polyqueue_queues", "The queue file or template for the tests, relative to the root directory")
+    parser.addini("polyqueue_parameters", "That template's parameters and imports, such as Stage=test", type="linelist")
     parser.addini(
         "polyqueue_account",
         "shared: one account, set up before any import and reset after each test (the default with polyqueue_queues);"
@@ -206,7 +226,8 @@ def pytest_load_initial_conftests_later(early_config: pytest.Config) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line(
-        "markers", "polyqueue(queues=None): give the test its own account, created from this queue file"
+        "markers",
+        "polyqueue(queues=None, parameters=None): give the test its own account, from this queue file or template",
     )
     if RUN not in config.stash:  # the plugin was loaded late, by pytest_plugins
         _set_up(config, config.option)
@@ -343,7 +364,8 @@ def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
         with pointing_at(account), account:
             yield account
             warnings = account.warnings()
-    for warning in warnings:  # last, because pytest's filters can turn a warning into an error
+    # Last, because pytest's filters can turn a warning into an error
+    for warning in run.take_template_warnings() + warnings:
         request.node.warn(PolyqueueWarning(warning))
 
 
@@ -369,6 +391,8 @@ def pytest_runtest_makereport(
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     """Adds the latest events and requests to a failure, unless it is a failed check, which already has them."""
     report = yield
+    if notes := item.config.stash[RUN].notes:  # on the report, which pytest-xdist sends to its controller
+        report.polyqueue_notes = list(notes)  # type: ignore[attr-defined]
     explained = call.excinfo and call.excinfo.errisinstance(CheckFailed)
     if ACCOUNT in item.stash and report.failed and report.when != "teardown" and not explained:
         try:
@@ -377,3 +401,10 @@ def pytest_runtest_makereport(
             text = str(error)
         report.sections.append(("Polyqueue", text))
     return report
+
+
+def pytest_terminal_summary(terminalreporter: Any) -> None:
+    """Says once what was loaded from each template."""
+    reports = [report for group in terminalreporter.stats.values() for report in group]
+    for note in dict.fromkeys(note for report in reports for note in getattr(report, "polyqueue_notes", ())):
+        terminalreporter.write_line(f"Polyqueue: {note}")

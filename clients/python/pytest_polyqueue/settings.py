@@ -1,4 +1,4 @@
-"""The server settings that a test run chooses."""
+"""The server settings and template parameters that a test run chooses."""
 
 import os
 import re
@@ -22,6 +22,17 @@ def chosen_settings(lines: list[str]) -> dict[str, str]:
         settings[name] = value
     settings.update({name.upper(): value for name, value in os.environ.items() if _is_choosable(name.upper())})
     return dict(sorted(settings.items()))
+
+
+def template_parameters(lines: list[str]) -> dict[str, str]:
+    """Returns the lines of ``polyqueue_parameters`` by name."""
+    parameters = {}
+    for line in lines:
+        name, equals, value = (part.strip() for part in line.partition("="))
+        if not equals:
+            raise pytest.UsageError(f"Each line of polyqueue_parameters must look like Stage=test, not {line}")
+        parameters[name] = value
+    return parameters
 
 
 def _is_choosable(name: str) -> bool:

@@ -33,6 +33,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
@@ -115,6 +116,7 @@ final class ExtensionSamples {
         run(FirstInContext.class, SecondInContext.class);
         run(TriggeredForTheClass.class);
         run(TriggeredForATest.class);
+        run(FromTemplate.class, WithOtherParameters.class);
         System.setProperty("aws.endpointUrlLambda", "http://lambda.example");
         run(OwnLambdaEndpoint.class);
         run(InitializedEarly.class);
@@ -530,6 +532,37 @@ final class ExtensionSamples {
             assertThat(System.getProperty("aws.endpointUrlLambda"))
                     .isEqualTo(polyqueue.endpoint().toString());
             assertThat(lambda.listEventSourceMappings().eventSourceMappings()).hasSize(1);
+        }
+    }
+
+    @PolyqueueTest(queues = "clients/template.yaml", parameters = "Stage=one")
+    @SpringJUnitConfig(OwnCredentials.class)
+    static class FromTemplate {
+
+        @BeforeAll
+        static void attach(Polyqueue polyqueue) {
+            polyqueue.trigger("Billing", handler((event, context) -> "done"));
+        }
+
+        @RepeatedTest(2)
+        void isTriggered(Polyqueue polyqueue) {
+            String url = polyqueue.environment("Billing").get("QUEUE_URL");
+            assertThat(url).endsWith("/orders-one");
+            withDefaults().build().sendMessage(send -> send.queueUrl(url).messageBody("42"));
+            polyqueue.expect(deleted("Orders"), Duration.ofMinutes(1));
+        }
+    }
+
+    @PolyqueueTest(
+            queues = "clients/template.yaml",
+            parameters = {"Stage=two", "table=a=b"})
+    @SpringJUnitConfig(OwnCredentials.class)
+    static class WithOtherParameters {
+
+        @Test
+        void hasAnotherContext(Polyqueue polyqueue) {
+            assertThat(Map.copyOf(polyqueue.environment("Billing")))
+                    .isEqualTo(Map.of("QUEUE_URL", polyqueue.queueUrl("orders-two"), "TABLE", "a=b"));
         }
     }
 

@@ -125,6 +125,20 @@ class JUnitExtensionIT {
     }
 
     @Test
+    void aTemplateTakesParametersAndIsReportedOnce() {
+        assertPassed("FromTemplate", 2);
+        assertPassed("WithOtherParameters", 1);
+        assertThat(lines("Polyqueue: Loaded 3 queues"))
+                .singleElement()
+                .asString()
+                .contains("clients/template.yaml");
+        assertThat(lines("Polyqueue warning: clients/template.yaml:"))
+                .singleElement()
+                .asString()
+                .contains("Nightly");
+    }
+
+    @Test
     void onlySqsAndSnsAreRedirectedIfTheApplicationHasAnotherEmulator() {
         assertPassed("OtherEmulator", 2);
     }
@@ -173,7 +187,7 @@ class JUnitExtensionIT {
     void aWarningIsPrintedOnceForTheTestThatCausedIt() {
         assertPassed("Warned", 2);
         String start = "Polyqueue warning in Warned.lacksAPolicy: AWS would not deliver messages from topic ";
-        assertThat(lines("Polyqueue warning"))
+        assertThat(lines("Polyqueue warning in "))
                 .satisfiesExactly(
                         first -> assertThat(first).startsWith(start + "unwelcome1"),
                         second -> assertThat(second).startsWith(start + "unwelcome2"));

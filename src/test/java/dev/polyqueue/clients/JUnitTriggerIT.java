@@ -18,12 +18,14 @@ import com.amazonaws.services.lambda.runtime.events.SQSBatchResponse;
 import com.amazonaws.services.lambda.runtime.events.SQSBatchResponse.BatchItemFailure;
 import com.amazonaws.services.lambda.runtime.events.SQSEvent;
 import com.amazonaws.services.lambda.runtime.serialization.events.LambdaEventSerializers;
+import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.junit.Trigger;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +34,9 @@ import java.util.concurrent.Phaser;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.core.io.ClassPathResource;
 import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 
@@ -68,6 +72,31 @@ class JUnitTriggerIT {
 
         polyqueue.expect(deleted("orders"), Duration.ofMinutes(1));
         assertThat(billed).containsExactly("42");
+    }
+
+    @Test
+    void aTemplatesFunctionHasAnEnvironmentAndGetsSnsEvents() throws Exception {
+        Polyqueue account = Polyqueue.createAccount(
+                polyqueue.endpoint(),
+                new ClassPathResource("clients/template.yaml").getContentAsString(UTF_8),
+                Map.of("Stage", "test"));
+        try (SnsClient sns = Sns.client(TestServer.shared().url(), account.account(), "any", account.region())) {
+            Map<String, String> environment = account.environment("Billing");
+            assertThat(environment.get("QUEUE_URL")).isEqualTo(account.queueUrl("Orders"));
+            assertThat(account.queueUrl("Jobs")).endsWith("/Jobs");
+            assertThat(environment.keySet()).containsExactly("QUEUE_URL", "TABLE");
+            assertThatThrownBy(() -> environment.getOrDefault("TABLE", "")).hasMessageContaining(":20:");
+            assertThatThrownBy(() -> new HashMap<>(environment)).hasMessageStartingWith("Cannot read TABLE");
+            assertThatThrownBy(environment::clear).isInstanceOf(UnsupportedOperationException.class);
+
+            CompletableFuture<byte[]> event = new CompletableFuture<>();
+            account.trigger("Billing", streamHandler((input, output, context) -> event.complete(input.readAllBytes())));
+            sns.publish(publish -> publish.topicArn(account.topicArn("News")).message("extra"));
+
+            assertThat(event.get(1, MINUTES)).asString(UTF_8).contains("aws:sns", "extra");
+        } finally {
+            account.deleteAccount();
+        }
     }
 
     @Test

@@ -25,7 +25,7 @@ final class ManagedAccount implements AutoCloseable, Store.CloseableResource {
     }
 
     static ManagedAccount open(PolyqueueTest annotation, Class<?> testClass, Framework framework) {
-        String queues = TestSettings.queueFile(annotation, testClass);
+        QueueFile queues = TestSettings.queueFile(annotation, testClass);
         String resetTimeout = TestSettings.resetTimeout(annotation);
         URI server = TestRun.server();
         Polyqueue polyqueue = TestSettings.usesDefaultAccounts(annotation)

@@ -3,6 +3,7 @@ package dev.polyqueue.junit;
 import static dev.polyqueue.junit.TestTools.encode;
 import static dev.polyqueue.junit.TestTools.with;
 
+import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import java.lang.System.Logger.Level;
 import java.net.URI;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,14 +61,19 @@ public final class Polyqueue {
     /**
      * Like {@link #createAccount(URI)}, and also creates queues.
      *
-     * @param queues the contents of a queue file
+     * @param queues the contents of a queue file, or of a CloudFormation or SAM template
      */
     public static Polyqueue createAccount(URI server, String queues) {
-        return createAccount(server, queues, TestSettings.resetTimeout());
+        return createAccount(server, queues, Map.of());
     }
 
-    static Polyqueue createAccount(URI server, String queues, String resetTimeout) {
-        return new Polyqueue(server, new TestTools(server, null).post("accounts", declaring(queues)), resetTimeout);
+    /** Like {@link #createAccount(URI, String)}, with values for a template's parameters and imports. */
+    public static Polyqueue createAccount(URI server, String template, Map<String, String> parameters) {
+        return createAccount(server, new QueueFile(null, template, parameters), TestSettings.resetTimeout());
+    }
+
+    static Polyqueue createAccount(URI server, QueueFile queues, String resetTimeout) {
+        return new Polyqueue(server, queues.declare(new TestTools(server, null), "POST", "accounts"), resetTimeout);
     }
 
     /**
@@ -81,21 +88,16 @@ public final class Polyqueue {
     }
 
     /** Returns the default accounts, reset so that nothing remains from earlier tests. */
-    static Polyqueue defaultAccounts(URI server, String queues, String resetTimeout) {
-        JsonObject details =
-                new TestTools(server, null).send("PUT", "accounts/" + DEFAULT_ACCOUNTS, Map.of(), declaring(queues));
+    static Polyqueue defaultAccounts(URI server, QueueFile queues, String resetTimeout) {
+        JsonObject details = queues.declare(new TestTools(server, null), "PUT", "accounts/" + DEFAULT_ACCOUNTS);
         Polyqueue accounts = new Polyqueue(server, details, resetTimeout);
         accounts.reset(Duration.ZERO);
         return accounts;
     }
 
-    private static Map<String, String> declaring(String queues) {
-        return queues.isEmpty() ? Map.of() : Map.of("queues", queues);
-    }
-
     /** Adds the queues of another queue file. */
-    void declare(String queues) {
-        tools.send("PUT", "accounts/" + account(), Map.of(), declaring(queues));
+    void declare(QueueFile queues) {
+        queues.declare(tools, "PUT", "accounts/" + account());
     }
 
     /** The server's JSON description of the account. */
@@ -147,10 +149,35 @@ public final class Polyqueue {
     /**
      * The URL of an SQS queue.
      *
+     * @param name the queue's name, or its logical ID in a template
      * @throws IllegalArgumentException unless the account has exactly one SQS queue with this name
      */
     public String queueUrl(String name) {
         return queue("SQS", name, "url").getString("url");
+    }
+
+    /**
+     * The ARN of an SNS or MNS topic.
+     *
+     * @param name the topic's name, or its logical ID in a template
+     * @throws IllegalArgumentException unless the account has exactly one topic with this name
+     */
+    public String topicArn(String name) {
+        List<JsonObject> topics = list(tools.get("accounts/" + account(), Map.of()), "topics", topic -> topic);
+        return named(name, topics, "Account " + account(), "topic", "arn").getString("arn");
+    }
+
+    /**
+     * The environment variables that a template gives a function, with references resolved for this account.
+     *
+     * @param function the function's logical ID or name
+     * @return a read-only map. If a variable has no value, such as an import that no {@linkplain
+     *     PolyqueueTest#parameters parameter} supplies, reading it or copying the map throws {@link
+     *     IllegalStateException}
+     * @throws AssertionError if no template has this function
+     */
+    public Map<String, String> environment(String function) {
+        return new FunctionEnvironment(tools.get("functions/" + encode(function) + "/environment", Map.of()));
     }
 
     /**
@@ -186,8 +213,15 @@ public final class Polyqueue {
     }
 
     private static JsonObject named(String name, List<JsonObject> all, String owner, String kind, String address) {
-        List<JsonObject> found =
-                all.stream().filter(each -> name.equals(each.getString("name"))).toList();
+        // A name wins over a logical ID, which wins over a logical ID without the CDK's hash
+        List<JsonObject> found = Stream.<Predicate<JsonObject>>of(
+                        each -> name.equals(each.getString("name")),
+                        each -> each.getArray("logicalIds", new JsonArray()).indexOf(name) == 0,
+                        each -> each.getArray("logicalIds", new JsonArray()).contains(name))
+                .map(matches -> all.stream().filter(matches).toList())
+                .filter(matching -> !matching.isEmpty())
+                .findFirst()
+                .orElse(List.of());
         if (found.isEmpty()) {
             throw new IllegalArgumentException(
                     "%s has no %s named %s. Its %ss are %s".formatted(owner, kind, name, kind, values(all, "name")));
@@ -327,6 +361,10 @@ public final class Polyqueue {
      * Invokes a Lambda handler with messages from an SQS queue, like an event source mapping:
      * {@code trigger("orders", handler(new Billing()).batchSize(5))}.
      *
+     * <p>Instead of a queue, you can name a template's function: {@code trigger("Billing", handler(new Billing()))}.
+     * The handler then gets that function's SQS and SNS events with the template's settings, so only
+     * {@link TriggerSpec#concurrency} can be set. SNS events need a {@link TriggerSpec#streamHandler}.
+     *
      * <p>The trigger stops when the test ends or you call {@link #reset}. If you attach it for a whole class, such as
      * in a {@code @BeforeAll} method, it lasts as long as that class.
      *
@@ -335,8 +373,8 @@ public final class Polyqueue {
      *
      * @throws AssertionError if the server cannot reach this JVM, for example from a container or another machine
      */
-    public Trigger trigger(String queue, TriggerSpec trigger) {
-        return triggers.attach(queue, trigger);
+    public Trigger trigger(String queueOrFunction, TriggerSpec trigger) {
+        return triggers.attach(queueOrFunction, trigger);
     }
 
     Triggers triggers() {

@@ -49,8 +49,14 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(providers = AccountLocks.class)
 public @interface PolyqueueTest {
 
-    /** The queue file that declares the queues to create, as a class path resource or a file path. */
+    /**
+     * The queue file, or the CloudFormation or SAM template, that declares the queues to create, as a class path
+     * resource or a file path.
+     */
     String queues() default "";
+
+    /** Values for the template's parameters and imports, such as {@code "Stage=test"}. */
+    String[] parameters() default {};
 
     /** Which tests share an account. */
     Account account() default Account.AUTO;

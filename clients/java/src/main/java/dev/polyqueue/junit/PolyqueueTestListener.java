@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -108,6 +109,7 @@ public final class PolyqueueTestListener implements TestExecutionListener {
     private void prepareAccount(TestClass testClass) {
         if (usesQuarkusAccount(testClass)) {
             offerAccount(testClass, testClass.type().getClassLoader(), () -> openQuarkusAccount(testClass));
+            declareOwnQueueFile(testClass);
             return;
         }
         AccountScope.annotation(testClass.type()).ifPresent(annotation -> {
@@ -147,17 +149,39 @@ public final class PolyqueueTestListener implements TestExecutionListener {
      * for that.
      */
     private ManagedAccount openQuarkusAccount(TestClass first) {
-        List<PolyqueueTest> annotations = quarkusApplications.get(first.type().getClassLoader()).stream()
+        List<QueueFile> queueFiles = quarkusQueueFiles(first);
+        ManagedAccount account = ManagedAccount.open(quarkusAnnotations(first).get(0), first.type(), Framework.QUARKUS);
+        queueFiles.stream().skip(1).filter(file -> !file.text().isEmpty()).forEach(account.polyqueue()::declare);
+        return account;
+    }
+
+    private List<PolyqueueTest> quarkusAnnotations(TestClass member) {
+        return quarkusApplications.get(member.type().getClassLoader()).stream()
                 .map(each -> each.annotation().orElseThrow())
                 .sorted(Comparator.comparing(annotation -> !TestSettings.usesDefaultAccounts(annotation)))
                 .toList();
-        List<String> queueFiles = annotations.stream()
-                .map(annotation -> TestSettings.queueFile(annotation, first.type()))
+    }
+
+    private List<QueueFile> quarkusQueueFiles(TestClass member) {
+        return quarkusAnnotations(member).stream()
+                .map(annotation -> TestSettings.queueFile(annotation, member.type()))
                 .distinct()
                 .toList();
-        ManagedAccount account = ManagedAccount.open(annotations.get(0), first.type(), Framework.QUARKUS);
-        queueFiles.stream().skip(1).filter(queues -> !queues.isEmpty()).forEach(account.polyqueue()::declare);
-        return account;
+    }
+
+    /**
+     * The classes of a Quarkus application cannot have separate accounts, and the last declaration decides what logical
+     * IDs and parameters mean.
+     */
+    private void declareOwnQueueFile(TestClass testClass) {
+        if (quarkusQueueFiles(testClass).size() < 2) {
+            return;
+        }
+        ManagedAccount account = accounts.get(testClass.type().getClassLoader());
+        AccountScope.annotation(testClass.type())
+                .map(annotation -> TestSettings.queueFile(annotation, testClass.type()))
+                .filter(file -> !file.text().isEmpty())
+                .ifPresent(Objects.requireNonNull(account).polyqueue()::declare);
     }
 
     @Override

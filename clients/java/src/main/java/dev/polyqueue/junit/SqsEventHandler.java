@@ -55,6 +55,10 @@ final class SqsEventHandler implements RequestStreamHandler {
     }
 
     private static SQSMessage message(JsonObject json) {
+        if (json.has("Sns")) {
+            throw new IllegalArgumentException(
+                    "The function received an SNS event, but its handler takes an SQSEvent. Use streamHandler");
+        }
         Map<String, String> attributes = new LinkedHashMap<>();
         json.getObject("attributes").forEach((name, value) -> attributes.put(name, value.toString()));
         Map<String, MessageAttribute> messageAttributes = new LinkedHashMap<>();

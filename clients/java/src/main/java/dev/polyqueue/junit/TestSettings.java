@@ -63,9 +63,19 @@ final class TestSettings {
         return annotation.account() == Account.DEFAULT;
     }
 
-    /** The text of the queue file; empty if there is none. */
-    static String queueFile(PolyqueueTest annotation, Class<?> testClass) {
-        String name = annotation.queues();
+    static QueueFile queueFile(PolyqueueTest annotation, Class<?> testClass) {
+        Map<String, String> parameters = new TreeMap<>();
+        for (String parameter : annotation.parameters()) {
+            String[] parts = parameter.split("=", 2);
+            if (parts.length < 2) {
+                throw new IllegalArgumentException("A parameter must look like Stage=test, not " + parameter);
+            }
+            parameters.put(parts[0].strip(), parts[1].strip());
+        }
+        return new QueueFile(annotation.queues(), read(annotation.queues(), testClass), parameters);
+    }
+
+    private static String read(String name, Class<?> testClass) {
         if (name.isEmpty()) {
             return "";
         }

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.ContainerState;
@@ -58,7 +59,8 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     }
 
     /**
-     * Adds a queue file, whose queues the server creates as it starts.
+     * Adds a queue file, or a CloudFormation or SAM template, whose queues the server creates as it starts. To give a
+     * template's parameters, add {@code withEnv("POLYQUEUE_AWS_TEMPLATE_PARAMETERS", "Stage=test Team=billing")}.
      *
      * @param name a class path resource or a file path
      * @throws IllegalArgumentException if there is no such file
@@ -161,6 +163,16 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     /** The URL of an SQS queue; see {@link Polyqueue#queueUrl}. */
     public String queueUrl(String name) {
         return account().queueUrl(name);
+    }
+
+    /** The ARN of a topic; see {@link Polyqueue#topicArn}. */
+    public String topicArn(String name) {
+        return account().topicArn(name);
+    }
+
+    /** The environment variables of a template's function; see {@link Polyqueue#environment}. */
+    public Map<String, String> environment(String function) {
+        return account().environment(function);
     }
 
     /** The OCID of an OCI queue; see {@link Polyqueue#queueId}. */

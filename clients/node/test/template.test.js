@@ -1,0 +1,48 @@
+// Accounts that a SAM template declares.
+const assert = require('node:assert/strict');
+const path = require('node:path');
+const { test } = require('node:test');
+const { pathToFileURL } = require('node:url');
+const { SNS } = require('@aws-sdk/client-sns');
+const { SQS } = require('@aws-sdk/client-sqs');
+const { createAccount } = require('..');
+
+process.env.POLYQUEUE_TIMEOUT = '60s';
+const TEMPLATE = path.join(__dirname, 'project/template.yaml');
+
+function load(t, queues, parameters) {
+  const account = createAccount({ queues, parameters });
+  t.after(() => account.close());
+  return account;
+}
+
+test('a template takes parameters, and is reported once', (t) => {
+  const notes = t.mock.method(process.stderr, 'write', () => true).mock;
+  const warnings = t.mock.method(console, 'warn', () => {}).mock;
+
+  assert.throws(() => load(t, TEMPLATE), /template\.yaml:\d+:.*Stage/);
+  assert.match(load(t, TEMPLATE, { Stage: 'a' }).topicArn('News'), /:news-a$/);
+  assert.equal({ ...load(t, pathToFileURL(TEMPLATE), { Stage: 'b', table: 't' }).environment('Billing') }.TABLE, 't');
+
+  assert.deepEqual([notes.callCount(), warnings.callCount()], [1, 1]);
+  assert.match(notes.calls[0].arguments[0], /^Polyqueue: Loaded 3 queues/);
+  assert.match(warnings.calls[0].arguments[0], /^Polyqueue warning: .*Nightly/);
+});
+
+test("a handler runs as the template's function", async (t) => {
+  const account = load(t, TEMPLATE, { Stage: 'test' });
+  const environment = account.environment('Billing');
+  assert.equal(environment.QUEUE_URL, account.queueUrl('Orders'));
+  assert.match(account.queueUrl('Jobs'), /\/Jobs$/);
+  assert.ok(Object.isFrozen(environment));
+  assert.throws(() => Object.assign({}, environment), /Cannot read TABLE: .*template\.yaml:20:/);
+
+  const bodies = [];
+  await account.trigger('Billing', ({ Records: [record] }) => bodies.push(record.body ?? record.Sns.Message));
+  await new SQS(account.aws).sendMessage({ QueueUrl: environment.QUEUE_URL, MessageBody: '42' });
+  await account.expect('Orders', 'deleted');
+  await new SNS(account.aws).publish({ TopicArn: account.topicArn('News'), Message: 'ü' });
+  await account.expect({ topic: 'News' }, 'pushed');
+
+  assert.deepEqual(bodies, ['42', 'ü']);
+});

@@ -1,0 +1,63 @@
+"""Accounts that a SAM template declares."""
+
+import os
+import queue
+import shutil
+from pathlib import Path
+
+import boto3
+import pytest
+
+from pytest_polyqueue import Polyqueue, PolyqueueWarning
+
+TEMPLATE = Path(__file__).with_name("template.yaml")
+
+
+def test_a_handler_runs_as_the_templates_function():
+    with pytest.warns(PolyqueueWarning, match="Nightly"):
+        account = Polyqueue(os.environ["POLYQUEUE_URL"], queues=TEMPLATE, parameters={"Stage": "test"})
+    with account:
+        environment = account.environment("Billing")
+        assert environment["QUEUE_URL"] == account.queue_url("Orders") == account.queue_url("orders-test")
+        assert account.queue_url("Jobs").endswith("/Jobs")
+        assert "TABLE" in environment
+        assert environment.get("OTHER") is None
+        for read in (lambda: environment.get("TABLE"), lambda: dict(environment)):
+            with pytest.raises(ValueError, match=r"Cannot read TABLE: .*template.yaml:20:"):
+                read()
+
+        records = queue.Queue()
+        account.trigger("Billing", lambda event, context: records.put(event["Records"][0]))
+        boto3.client("sqs", **account.aws).send_message(QueueUrl=environment["QUEUE_URL"], MessageBody="42")
+        assert records.get(timeout=60)["body"] == "42"
+        boto3.client("sns", **account.aws).publish(TopicArn=account.topic_arn("News"), Message="ü")
+        assert records.get(timeout=60)["Sns"]["Message"] == "ü"
+
+
+def test_parameters_come_from_the_settings_and_the_marker_and_the_template_is_reported_once(project):
+    shutil.copy(TEMPLATE, project.path)
+    project.makeini("[pytest]\npolyqueue_queues = template.yaml\npolyqueue_parameters = Stage=shared")
+    project.makepyfile(
+        """
+        import pytest
+
+        def test_shared(polyqueue):
+            assert polyqueue.topic_arn("News").endswith(":news-shared")
+
+        @pytest.mark.polyqueue(parameters={"table": "a=b"})
+        def test_more(polyqueue):
+            assert dict(polyqueue.environment("Billing")) == {
+                "QUEUE_URL": polyqueue.queue_url("orders-shared"), "TABLE": "a=b"
+            }
+
+        @pytest.mark.polyqueue(queues="template.yaml", parameters={"Stage": "own"})
+        def test_own(polyqueue):
+            assert polyqueue.topic_arn("News").endswith(":news-own")
+        """
+    )
+
+    result = project.runpytest_subprocess()
+
+    result.assert_outcomes(passed=3, warnings=1)
+    result.stdout.fnmatch_lines(["*PolyqueueWarning: template.yaml:*Nightly*"])
+    assert result.stdout.str().count("Polyqueue: Loaded 3 queues") == 1
