@@ -103,7 +103,7 @@ paths:
         example: "000000000000"
       - name: queue
         in: query
-        description: "The queue's name, URL, ARN or OCID. If more than one queue has that name, append `@` and the region or compartment. If no queue has that name, `billing` refers to the OCI consumer group named `billing`, and `billing-dlq` to the group's dead-letter queue"
+        description: "The queue's name, logical ID, URL, ARN or OCID. If more than one queue has that name, append `@` and the region or compartment. If no queue has that name, `billing` refers to the OCI consumer group named `billing`, and `billing-dlq` to the group's dead-letter queue"
         schema:
           type: string
         example: peeked
@@ -584,12 +584,12 @@ paths:
       tags:
       - Triggers
       summary: Attaches a handler to an SQS queue as a trigger
-      description: "The server polls the queue as Lambda does, and posts each event to the endpoint as a Lambda Invoke request. It first sends a dry run: an empty object with the header `X-Amz-Invocation-Type: DryRun`, which the endpoint must answer with 204. The trigger lasts until you remove it or reset the account. It is also removed if an event cannot reach the endpoint and another dry run fails 3 seconds later."
+      description: "The server polls the queue as Lambda does, and posts each event to the endpoint as a Lambda Invoke request. It first sends a dry run: an empty object with the header `X-Amz-Invocation-Type: DryRun`, which the endpoint must answer with 204. The trigger lasts until you remove it or reset the account. It is also removed if a queue's event cannot reach the endpoint and another dry run fails 3 seconds later."
       operationId: attachTrigger
       parameters:
       - name: queue
         in: path
-        description: "The queue, specified as in `findEvents`"
+        description: "The queue, specified as in `findEvents`. Or a function's logical ID or name: the handler then runs in its place, with the triggers and subscriptions that its template or queue file declares"
         required: true
         schema:
           type: string
@@ -649,6 +649,40 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/functions/{function}/environment:
+    get:
+      tags:
+      - Triggers
+      summary: Returns the environment variables of a template's function
+      description: "References are resolved for the account, and queue URLs point to this server."
+      operationId: getFunctionEnvironment
+      parameters:
+      - name: function
+        in: path
+        description: The function's logical ID or name
+        required: true
+        schema:
+          type: string
+        example: Billing
+      - name: account
+        in: query
+        description: "The account to use: 12 digits or `default`"
+        schema:
+          type: string
+        example: "100000000003"
+      responses:
+        "200":
+          description: The function's environment
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FunctionEnvironment"
+        "409":
+          description: "No template has such a function, or not even the names of its variables are known"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
   /_polyqueue/triggers/{id}:
     delete:
       tags:
@@ -882,6 +916,12 @@ paths:
               withQueues:
                 value:
                   queues: "sqs: {queues: [{name: orders, VisibilityTimeout: 60}]}"
+              withATemplate:
+                value:
+                  queues: "Resources: {Orders: {Type: AWS::SQS::Queue, Properties: {QueueName: !ImportValue orders}}}"
+                  fileName: template.yaml
+                  parameters:
+                    orders: orders-test
               refusedWithTypo:
                 value:
                   queues: "sqs: {queues: [{nane: orders}]}"
@@ -956,7 +996,7 @@ paths:
       tags:
       - Accounts
       summary: Deletes everything in an account
-      description: "Deletes all queues, topics, tasks, faults and snapshots, and returns the clock to real time. Waiting receives fail. Queues that the server created in this account at startup are created again."
+      description: "Deletes all queues, topics, tasks and faults, and returns the clock to real time. Waiting receives fail. Queues that the server created in this account at startup are created again."
       operationId: deleteAccount
       parameters:
       - name: account
@@ -1000,7 +1040,7 @@ paths:
       tags:
       - Accounts
       summary: Empties an account for the next test
-      description: "Ends all faults, and waits until no message is in flight. Consumers receive no new messages during the wait. Then removes all messages, deduplication IDs, pushes and snapshots, and returns the clock to real time. Queues, consumer groups, topics, subscriptions and waiting receives are kept, and declared resources that were deleted are recreated. From then on, checks see only later events and requests."
+      description: "Ends all faults, and waits until no message is in flight. Consumers receive no new messages during the wait. Then removes all messages, deduplication IDs and pushes, and returns the clock to real time. Queues, consumer groups, topics, subscriptions and waiting receives are kept, and declared resources that were deleted are recreated. From then on, checks see only later events and requests."
       operationId: resetAccount
       parameters:
       - name: wait
@@ -1023,109 +1063,6 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Reset"
-  /_polyqueue/snapshots:
-    get:
-      tags:
-      - Accounts
-      summary: Lists an account's snapshots
-      operationId: listSnapshots
-      parameters:
-      - name: account
-        in: query
-        description: "The account to use: 12 digits or `default`"
-        schema:
-          type: string
-        example: "100000000001"
-      responses:
-        "200":
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Snapshots"
-  /_polyqueue/snapshots/{name}:
-    post:
-      tags:
-      - Accounts
-      summary: Takes a snapshot of an account
-      description: "The snapshot contains all queues with their settings, tags, consumer groups and messages, and all topics with their subscriptions. It replaces any snapshot with the same name. An account's snapshots are deleted after an hour without requests to the test tools."
-      operationId: keepSnapshot
-      parameters:
-      - name: name
-        in: path
-        description: "1 to 80 letters, digits, dots, hyphens and underscores"
-        required: true
-        schema:
-          type: string
-          pattern: "[A-Za-z0-9._-]{1,80}"
-        example: base
-      - name: account
-        in: query
-        description: "The account to use: 12 digits or `default`"
-        schema:
-          type: string
-        example: "100000000001"
-      responses:
-        "201":
-          description: Created
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Snapshot"
-        "400":
-          $ref: "#/components/responses/InvalidRequest"
-    delete:
-      tags:
-      - Accounts
-      summary: Deletes a snapshot
-      operationId: deleteSnapshot
-      parameters:
-      - name: name
-        in: path
-        description: "1 to 80 letters, digits, dots, hyphens and underscores"
-        required: true
-        schema:
-          type: string
-        example: base
-      - name: account
-        in: query
-        description: "The account to use: 12 digits or `default`"
-        schema:
-          type: string
-        example: "100000000001"
-      responses:
-        "204":
-          description: No Content
-  /_polyqueue/snapshots/{name}/restore:
-    post:
-      tags:
-      - Accounts
-      summary: Restores a snapshot
-      description: "Afterward, the account has exactly the snapshot's queues, messages and topics. Delays, visibility timeouts and retention periods resume where they left off. Events since the snapshot are discarded, and earlier receipt handles become invalid."
-      operationId: restoreSnapshot
-      parameters:
-      - name: name
-        in: path
-        description: "1 to 80 letters, digits, dots, hyphens and underscores"
-        required: true
-        schema:
-          type: string
-        example: base
-      - name: account
-        in: query
-        description: "The account to use: 12 digits or `default`"
-        schema:
-          type: string
-        example: "100000000001"
-      responses:
-        "200":
-          description: OK
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Snapshot"
-        "400":
-          $ref: "#/components/responses/InvalidRequest"
   /_polyqueue/report:
     get:
       tags:
@@ -1198,6 +1135,11 @@ components:
         id:
           type: string
           description: "The OCID, only for OCI Queue"
+        logicalIds:
+          type: array
+          description: "Its logical ID in a template, with and without the CDK's hash"
+          items:
+            type: string
         consumerGroups:
           type: array
           description: Only for an OCI queue that has consumer groups
@@ -1205,6 +1147,7 @@ components:
             $ref: "#/components/schemas/AccountConsumerGroup"
       required:
       - api
+      - logicalIds
       - name
     AccountReport:
       type: object
@@ -1214,6 +1157,27 @@ components:
           description: "Human-readable, multiline text"
       required:
       - message
+    AccountTopic:
+      type: object
+      description: A topic in an account.
+      properties:
+        api:
+          type: string
+          description: '`SNS` or `MNS`'
+        name:
+          type: string
+        arn:
+          type: string
+        logicalIds:
+          type: array
+          description: As for a queue
+          items:
+            type: string
+      required:
+      - api
+      - arn
+      - logicalIds
+      - name
     AccountView:
       type: object
       description: "An account and the credentials that select it. If keys are configured for an API, the key determines the account instead."
@@ -1236,13 +1200,30 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/AccountQueue"
+        topics:
+          type: array
+          items:
+            $ref: "#/components/schemas/AccountTopic"
+        notes:
+          type: array
+          description: "After a declaration, a line for each template that says what was loaded and what was skipped"
+          items:
+            type: string
+        warnings:
+          type: array
+          description: "After a declaration, the templates' warnings"
+          items:
+            type: string
       required:
       - accessKeyId
       - account
+      - notes
       - queues
       - region
       - secretAccessKey
       - tenancyId
+      - topics
+      - warnings
     Advance:
       type: object
       properties:
@@ -1276,10 +1257,10 @@ components:
         id:
           type: string
           format: uuid
-          description: The UUID of the event source mapping
+          description: "For a queue, the UUID of the event source mapping"
         functionName:
           type: string
-          description: A name that the server generated
+          description: "For a queue, a name that the server generated"
         functionArn:
           type: string
       required:
@@ -1579,6 +1560,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Filter"
+    FunctionEnvironment:
+      type: object
+      properties:
+        variables:
+          type: object
+          additionalProperties:
+            type: string
+        unresolved:
+          type: object
+          additionalProperties:
+            type: string
+          description: "For each variable without a value, the file, the line and how to supply the value"
+      required:
+      - unresolved
+      - variables
     Left:
       type: object
       description: "The number of messages left in the selected consumer groups, not counting dead letters."
@@ -1671,7 +1667,17 @@ components:
       properties:
         queues:
           type: string
-          description: "The text of a queue file, in YAML or JSON"
+          description: "The text of a queue file, or of a CloudFormation or SAM template, in YAML or JSON"
+        fileName:
+          type: string
+          description: What error messages call that text
+          maxLength: 1000
+          minLength: 0
+        parameters:
+          type: object
+          additionalProperties:
+            type: string
+          description: Values for the template's parameters and imports
     RequestView:
       type: object
       description: "A request to one of the queue APIs. It contains no credentials, signatures, receipt handles or message bodies."
@@ -1801,33 +1807,6 @@ components:
       - frozen
       - now
       - offset
-    Snapshot:
-      type: object
-      description: "A saved copy of an account's queues, topics, functions and messages."
-      properties:
-        name:
-          type: string
-        queues:
-          type: integer
-          format: int32
-          description: The number of queues
-        messages:
-          type: integer
-          format: int64
-          description: The number of messages in all consumer groups
-      required:
-      - messages
-      - name
-      - queues
-    Snapshots:
-      type: object
-      properties:
-        snapshots:
-          type: array
-          items:
-            $ref: "#/components/schemas/Snapshot"
-      required:
-      - snapshots
     TriggerRequest:
       type: object
       description: "A handler and its event source mapping. The capitalized fields have the same meanings, ranges and defaults as in Lambda's CreateEventSourceMapping."
@@ -1905,6 +1884,7 @@ x-operation-order:
 - removeFaults
 - removeFault
 - attachTrigger
+- getFunctionEnvironment
 - removeTrigger
 - getClock
 - resetClock
@@ -1919,7 +1899,3 @@ x-operation-order:
 - getOciConfig
 - deleteAccount
 - resetAccount
-- listSnapshots
-- keepSnapshot
-- deleteSnapshot
-- restoreSnapshot
