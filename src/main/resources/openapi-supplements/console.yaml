@@ -26,6 +26,8 @@ operations:
   listQueues:
     parameters: {search: {example: e}, limit: {example: 10}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+  exportQueueFile:
+    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   addQueue:
     examples:
       queue: {value: {name: billing, VisibilityTimeout: 60, tags: {team: shop}}}

@@ -74,6 +74,9 @@ export async function request(method, path, parameters = {}, body = undefined) {
  */
 export const get = (path, parameters) => request('GET', path, parameters);
 
+/** Returns the download URL of an account's queue file. */
+export const queueFileLink = (account) => url('/queue-file', { account });
+
 /** The requests about one queue. */
 export class QueueApi {
   constructor({ api, account, region, key }) {

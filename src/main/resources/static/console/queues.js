@@ -1,5 +1,5 @@
 import { Component, h } from './preact.module.js';
-import { get, Live, server } from './api.js';
+import { get, Live, queueFileLink, server } from './api.js';
 import { ociCommand, SERVER } from './command.js';
 import { copyable, curves, mark, named, SearchField, tags, when } from './elements.js';
 import { Clock, count, duration, rate, Rates } from './format.js';
@@ -131,6 +131,15 @@ export class QueuesScreen extends Component {
               onChange: (event) => filter({ empty: event.target.checked ? 'false' : '' }),
             }),
             'Hide empty',
+          ),
+          a(
+            {
+              class: 'button',
+              href: queueFileLink(filters.account),
+              download: '',
+              title: 'Download the queues, topics and triggers as a queue file, without messages',
+            },
+            filters.account ? 'Export account' : 'Export default account',
           ),
           !server.readOnly &&
             a({ class: 'button', href: address({ screen: 'new', filters: { api: filters.api } }) }, 'New queue'),

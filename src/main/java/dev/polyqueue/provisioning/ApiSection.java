@@ -1,5 +1,6 @@
 package dev.polyqueue.provisioning;
 
+import org.jspecify.annotations.Nullable;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -30,6 +31,14 @@ public interface ApiSection {
      * @param environment the source of the API's settings
      */
     Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems);
+
+    /**
+     * Writes what an account has now, in all regions, as a section for the default account. Leaves out default values,
+     * credentials in endpoints, and references to deleted queues that {@link #read} would refuse.
+     *
+     * @param account null for the API's default account
+     */
+    FileEntry write(@Nullable String account, EngineServices engine);
 
     /** The declarations for one API in all queue files. */
     interface Declarations {

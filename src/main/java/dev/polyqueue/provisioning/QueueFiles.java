@@ -58,6 +58,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         }
         DeclaredQueues queues = new DeclaredQueues(apis, templates, contents, environment, context);
         context.registerBean(DeclaredQueues.class, () -> queues);
+        context.registerBean(QueueFileWriter.class, () -> new QueueFileWriter(apis, queues::engine));
         if (!files.isEmpty()) {
             String names = String.join(", ", files);
             Contents declared = queues.read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);

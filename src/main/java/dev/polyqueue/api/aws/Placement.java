@@ -36,8 +36,14 @@ public record Placement(String declaredAccount, String account, String region, b
         return new Placement(account, account, region, true);
     }
 
-    /** Changes the ARNs of the declared account in a text to those of the actual one. */
+    /** Changes the declared account to the actual one in a text's ARNs, and where a policy names it. */
     public String moveArns(String text) {
-        return text.replace(":" + declaredAccount + ":", ":" + account + ":");
+        return text.replace(":" + declaredAccount + ":", ":" + account + ":")
+                .replace('"' + declaredAccount + '"', '"' + account + '"'); // a policy's principal or source account
+    }
+
+    /** The reverse of {@link #moveArns}: rewrites an account's own ARNs for the default account. */
+    public static String forDefaultAccount(String text, String account, AwsSettings settings) {
+        return new Placement(account, settings.account(), settings.region(), true).moveArns(text);
     }
 }

@@ -88,4 +88,14 @@ public record HttpAddress(URI url, String host, int port) {
     public String target() {
         return url.getRawQuery() == null ? url.getRawPath() : url.getRawPath() + "?" + url.getRawQuery();
     }
+
+    /** The scheme, host and port, such as {@code http://localhost:3001}. */
+    public String origin() {
+        return url.getScheme() + "://" + hostAndPort(url);
+    }
+
+    /** The URL without the user information and the query string, which often holds a token. */
+    public String withoutCredentials() {
+        return origin() + url.getRawPath();
+    }
 }

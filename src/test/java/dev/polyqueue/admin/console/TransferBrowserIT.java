@@ -73,4 +73,16 @@ class TransferBrowserIT {
                 .contains("\"apple\"", "\"pineapple\"")
                 .doesNotContain("\"pear\"");
     }
+
+    @Test
+    void anAccountCanBeDownloadedAsAQueueFile() {
+        client.createQueue("exported");
+        pages.open("?account=" + client.account);
+
+        String link = pages.see(By.linkText("Export account")).getAttribute("href");
+
+        pages.picture("export-account");
+        assertThat(ConsoleClient.send(HttpRequest.newBuilder(URI.create(link))).body())
+                .isEqualTo("sqs:\n  queues:\n    - name: exported\n");
+    }
 }

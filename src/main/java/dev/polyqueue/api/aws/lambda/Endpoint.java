@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.lambda;
 
+import org.springframework.util.StringUtils;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.platform.push.HttpAddress;
 import java.net.URI;
@@ -24,11 +25,20 @@ public record Endpoint(FunctionKey function, URI url, int concurrency, Duration 
      */
     public String urlWithoutSecrets() {
         HttpAddress address = HttpAddress.of(url.toString()).orElseThrow();
-        String path = url.getRawPath();
+        return url.getScheme() + "://" + (address.hasUserInfo() ? HIDDEN + "@" : "") + address.host()
+                + (address.port() < 0 ? "" : ":" + address.port()) + pathWithoutSecrets(url);
+    }
+
+    /** A function's declared endpoint without user information, and with the path hidden as in the console. */
+    public static String withoutSecrets(String endpoint) {
+        HttpAddress address = HttpAddress.of(endpoint).orElseThrow();
+        return address.origin() + pathWithoutSecrets(address.url());
+    }
+
+    private static String pathWithoutSecrets(URI url) {
+        String path = StringUtils.trimTrailingCharacter(url.getRawPath(), '/');
         Matcher usual = USUAL_END.matcher(path);
         String end = usual.find() ? usual.group() : "";
-        return url.getScheme() + "://" + (address.hasUserInfo() ? HIDDEN + "@" : "") + address.host()
-                + (address.port() < 0 ? "" : ":" + address.port())
-                + (end.equals(path) ? "" : "/" + HIDDEN) + end;
+        return (end.equals(path) ? "" : "/" + HIDDEN) + end;
     }
 }

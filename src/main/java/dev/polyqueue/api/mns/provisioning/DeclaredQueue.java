@@ -50,7 +50,7 @@ record DeclaredQueue(
         Map<String, UnaryOperator<QueueDefinition>> changesByKey)
         implements Declared {
 
-    private static final String TAGS = "tags";
+    static final String TAGS = "tags";
     private static final List<String> KEYS = Stream.of(
                     SectionReader.OWN_KEYS,
                     XmlBinder.elementNames(QueueAttributes.class),

@@ -39,7 +39,7 @@ record DeclaredTopic(
         List<DeclaredSubscription> subscriptions)
         implements Declared {
 
-    private static final String TAGS = "tags";
+    static final String TAGS = "tags";
     static final String SUBSCRIPTIONS = "subscriptions";
     private static final List<String> KEYS = Stream.of(
                     SectionReader.OWN_KEYS, XmlBinder.elementNames(TopicAttributes.class), List.of(TAGS, SUBSCRIPTIONS))

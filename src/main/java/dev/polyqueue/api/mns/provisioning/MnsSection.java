@@ -1,5 +1,8 @@
 package dev.polyqueue.api.mns.provisioning;
 
+import java.util.Objects;
+import dev.polyqueue.provisioning.FileEntry;
+import org.jspecify.annotations.Nullable;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.api.mns.subscription.MnsSubscriptionService;
@@ -48,6 +51,14 @@ public final class MnsSection implements ApiSection {
     @Override
     public String key() {
         return KEY;
+    }
+
+    @Override
+    public FileEntry write(@Nullable String account, EngineServices engine) {
+        MnsSettings settings = engine.beans().getBean(MnsSettings.class);
+        String owner = Objects.requireNonNullElse(account, settings.account());
+        SectionWriter writer = new SectionWriter(settings, engine);
+        return new FileEntry().putEntries(QUEUES, writer.queues(owner)).putEntries(TOPICS, writer.topics(owner));
     }
 
     @Override

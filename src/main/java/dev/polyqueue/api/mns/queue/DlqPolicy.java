@@ -29,7 +29,7 @@ public record DlqPolicy(
 
     public static final String ENABLED = "Enabled";
     public static final String TARGET = "DeadLetterTargetQueue";
-    private static final String COUNT = "MaxReceiveCount";
+    public static final String COUNT = "MaxReceiveCount";
 
     /** The names of its members. */
     public static final List<String> MEMBERS = List.of(ENABLED, TARGET, COUNT);

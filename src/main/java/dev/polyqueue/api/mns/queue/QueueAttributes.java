@@ -63,14 +63,19 @@ public record QueueAttributes(
 
     /** All attributes of a queue. */
     public static QueueAttributes of(Queue queue) {
-        QueueSettings settings = queue.settings();
+        return of(queue.definition());
+    }
+
+    /** All attributes of a queue with this definition. */
+    public static QueueAttributes of(QueueDefinition definition) {
+        QueueSettings settings = definition.settings();
         return new QueueAttributes(
                 (int) settings.delay().toSeconds(),
                 settings.maximumMessageSize(),
                 (int) settings.retention().toSeconds(),
                 (int) settings.visibilityTimeout().toSeconds(),
                 (int) settings.receiveWait().toSeconds(),
-                loggingOf(queue));
+                Boolean.parseBoolean(definition.attributes().get(LOGGING)));
     }
 
     static boolean loggingOf(Queue queue) {

@@ -24,7 +24,7 @@ public record TopicAttributes(
 
         @Nullable Boolean loggingEnabled) {
 
-    static final TopicAttributes NONE = new TopicAttributes(null, null);
+    public static final TopicAttributes NONE = new TopicAttributes(null, null);
 
     private static final String LOGGING = "LoggingEnabled";
 
@@ -53,5 +53,11 @@ public record TopicAttributes(
                 attributes,
                 before.tags(),
                 null);
+    }
+
+    /** All attributes of a topic with this definition. */
+    public static TopicAttributes of(TopicDefinition definition) {
+        return new TopicAttributes(
+                definition.maximumMessageSize(), Boolean.parseBoolean(definition.attributes().get(LOGGING)));
     }
 }

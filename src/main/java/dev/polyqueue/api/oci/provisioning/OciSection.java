@@ -1,5 +1,8 @@
 package dev.polyqueue.api.oci.provisioning;
 
+import java.util.Objects;
+import dev.polyqueue.provisioning.FileEntry;
+import org.jspecify.annotations.Nullable;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
@@ -38,6 +41,12 @@ public final class OciSection implements ApiSection {
     @Override
     public String key() {
         return KEY;
+    }
+
+    @Override
+    public FileEntry write(@Nullable String account, EngineServices engine) {
+        String owner = Objects.requireNonNullElse(account, Tenancies.DEFAULT_ACCOUNT);
+        return new FileEntry().putEntries(QUEUES, new QueueWriter(engine.queues(), engine.clocks().now(owner)).write(owner));
     }
 
     @Override

@@ -56,7 +56,7 @@ public record CreateQueueDetails(
         @Tags @Nullable DefinedTags definedTags) {
 
     /** The settings of a queue that is created without any attributes. */
-    private static final QueueSettings DEFAULTS = new QueueSettings(
+    public static final QueueSettings DEFAULTS = new QueueSettings(
             Duration.ZERO,
             Duration.ofSeconds(30),
             Duration.ofDays(1),

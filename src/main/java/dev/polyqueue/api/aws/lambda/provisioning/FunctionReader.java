@@ -26,8 +26,8 @@ record FunctionReader(AwsSettings aws, LambdaSettings settings, AccountMapping a
     static final String TIMEOUT = "Timeout";
     static final String ALLOW_EMPTY_ANSWER = "allowEmptyAnswer";
 
-    private static final String NAME = "name";
-    private static final String TRIGGERS = "triggers";
+    static final String NAME = "name";
+    static final String TRIGGERS = "triggers";
     private static final List<String> KEYS = List.of(
             NAME, Placement.ACCOUNT, Placement.REGION, ENDPOINT, CONCURRENCY, TIMEOUT, ALLOW_EMPTY_ANSWER, TRIGGERS);
 

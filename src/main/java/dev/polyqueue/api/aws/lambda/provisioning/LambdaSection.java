@@ -1,5 +1,10 @@
 package dev.polyqueue.api.aws.lambda.provisioning;
 
+import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.function.Functions;
+import java.util.Objects;
+import dev.polyqueue.provisioning.FileEntry;
+import org.jspecify.annotations.Nullable;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.LambdaSettings;
@@ -33,6 +38,14 @@ public final class LambdaSection implements ApiSection {
     @Override
     public String key() {
         return KEY;
+    }
+
+    @Override
+    public FileEntry write(@Nullable String account, EngineServices engine) {
+        AwsSettings settings = engine.beans().getBean(AwsSettings.class);
+        String owner = Objects.requireNonNullElse(account, settings.account());
+        Functions functions = engine.beans().getBean(FunctionRegistry.class).current();
+        return new FileEntry().putEntries(FUNCTIONS, new FunctionWriter(settings, functions, engine.queues()).write(owner));
     }
 
     @Override

@@ -24,7 +24,7 @@ final class MemberReader {
     private static final String RESPONSE_TYPES = "FunctionResponseTypes";
     private static final String FILTER_CRITERIA = "FilterCriteria";
     private static final String SCALING = "ScalingConfig";
-    private static final String KMS_KEY_ARN = "KMSKeyArn";
+    static final String KMS_KEY_ARN = "KMSKeyArn";
     private static final String METRICS_CONFIG = "MetricsConfig";
     private static final String POLLERS = "ProvisionedPollerConfig";
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the declaration of a trigger. */
 final class TriggerReader {
 
-    private static final String QUEUE = "queue";
-    private static final String TAGS = "Tags";
+    static final String QUEUE = "queue";
+    static final String TAGS = "Tags";
     private static final List<String> MEMBERS =
             Stream.concat(MemberReader.KEYS.stream(), Stream.of(TAGS)).toList();
     private static final List<String> KEYS =

@@ -1,5 +1,8 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
+import java.util.Objects;
+import dev.polyqueue.provisioning.FileEntry;
+import org.jspecify.annotations.Nullable;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
@@ -32,6 +35,13 @@ public final class SnsSection implements ApiSection {
     @Override
     public String key() {
         return KEY;
+    }
+
+    @Override
+    public FileEntry write(@Nullable String account, EngineServices engine) {
+        AwsSettings settings = engine.beans().getBean(AwsSettings.class);
+        String owner = Objects.requireNonNullElse(account, settings.account());
+        return new FileEntry().putEntries(TOPICS, new TopicWriter(settings, engine.topics()).write(owner));
     }
 
     @Override

@@ -43,7 +43,7 @@ final class SubscriptionReader {
     static final String FUNCTION = "function";
 
     /** Names the dead-letter queue: an alternative to {@code RedrivePolicy} that needs no ARN. */
-    private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
+    static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
 
     /** Ordered so that each attribute follows those on which its validity depends. */
     private static final List<String> ATTRIBUTES =

@@ -29,7 +29,7 @@ final class TopicReader {
     static final String TAGS = "tags";
     static final String MAXIMUM_MESSAGE_SIZE = "MaximumMessageSize";
 
-    private static final String NAME = "name";
+    static final String NAME = "name";
     static final String SUBSCRIPTIONS = "subscriptions";
     private static final Predicate<String> BOOLEAN =
             Pattern.compile("(?i)true|false").asMatchPredicate();
@@ -37,7 +37,7 @@ final class TopicReader {
             TopicAttributes.CONTENT_BASED_DEDUPLICATION,
             TopicAttributes.FIFO_THROUGHPUT_SCOPE,
             TopicAttributes.ARCHIVE_POLICY);
-    private static final List<String> ATTRIBUTES = Stream.of(
+    static final List<String> ATTRIBUTES = Stream.of(
                     Stream.of(
                             "DisplayName",
                             MAXIMUM_MESSAGE_SIZE,

@@ -35,9 +35,9 @@ final class QueueReader {
     static final String TAGS = "tags";
 
     /** Names the dead-letter queue: an alternative to {@code RedrivePolicy} that needs no ARN. */
-    private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
+    static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
 
-    private static final String MAX_RECEIVE_COUNT = "maxReceiveCount";
+    static final String MAX_RECEIVE_COUNT = "maxReceiveCount";
     private static final String REDRIVE_POLICY = QueueAttribute.REDRIVE_POLICY.wireName();
     static final String FIFO_QUEUE = QueueAttribute.FIFO_QUEUE.wireName();
     private static final List<String> KEYS = Stream.of(

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
+import java.util.Objects;
+import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsError;
@@ -43,6 +45,13 @@ public final class SqsSection implements ApiSection {
     @Override
     public String key() {
         return KEY;
+    }
+
+    @Override
+    public FileEntry write(@Nullable String account, EngineServices engine) {
+        AwsSettings settings = engine.beans().getBean(AwsSettings.class);
+        String owner = Objects.requireNonNullElse(account, settings.account());
+        return new FileEntry().putEntries(QUEUES, new QueueWriter(settings, engine.queues()).write(owner));
     }
 
     @Override

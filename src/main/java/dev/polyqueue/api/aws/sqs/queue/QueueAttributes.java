@@ -83,6 +83,17 @@ public final class QueueAttributes {
         return of(queue, queue.definition());
     }
 
+    /** The attributes that a new queue needs in order to equal this one. */
+    public static Map<QueueAttribute, String> withoutDefaults(Queue queue) {
+        Map<QueueAttribute, String> values = of(queue);
+        values.entrySet().removeIf(entry -> entry.getValue().equals(entry.getKey().defaultValue()));
+        values.remove(KMS_DATA_KEY_REUSE_PERIOD_SECONDS, DEFAULT_KEY_REUSE_SECONDS);
+        if (values.containsKey(KMS_MASTER_KEY_ID)) {
+            values.remove(SQS_MANAGED_SSE_ENABLED); // the key turns it off
+        }
+        return values;
+    }
+
     private static Map<QueueAttribute, String> of(Queue queue, QueueDefinition definition) {
         QueueSettings settings = definition.settings();
         Map<QueueAttribute, String> values = new EnumMap<>(QueueAttribute.class);
