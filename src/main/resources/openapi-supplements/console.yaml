@@ -27,7 +27,9 @@ operations:
     parameters: {search: {example: e}, limit: {example: 10}}
     responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
   exportQueueFile:
-    responses: {'400': {$ref: '#/components/responses/InvalidRequest'}}
+    responses:
+      '200': {description: The queue file}
+      '400': {$ref: '#/components/responses/InvalidRequest'}
   addQueue:
     examples:
       queue: {value: {name: billing, VisibilityTimeout: 60, tags: {team: shop}}}

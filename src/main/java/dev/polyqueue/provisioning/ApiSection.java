@@ -1,6 +1,5 @@
 package dev.polyqueue.provisioning;
 
-import org.jspecify.annotations.Nullable;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 

@@ -66,7 +66,8 @@ public final class FileEntry {
 
     /** Adds a list of entries, sorted by their first values. */
     public FileEntry putEntries(String key, Stream<FileEntry> entries) {
-        List<Map<String, Object>> sorted = entries.map(FileEntry::values).sorted(BY_NAME).toList();
+        List<Map<String, Object>> sorted =
+                entries.map(FileEntry::values).sorted(BY_NAME).toList();
         return put(key, sorted);
     }
 

@@ -9,16 +9,22 @@ import com.aliyun.mns.model.QueueMeta;
 import com.aliyun.mns.model.SubscriptionMeta;
 import com.aliyun.mns.model.TopicMeta;
 import com.oracle.bmc.queue.QueueAdminClient;
-import com.oracle.bmc.queue.model.ConsumerGroupsCapabilityDetails;
-import com.oracle.bmc.queue.model.CreateConsumerGroupDetails;
 import com.oracle.bmc.queue.model.CreateQueueDetails;
-import com.oracle.bmc.queue.requests.CreateConsumerGroupRequest;
 import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
+import dev.polyqueue.api.aws.lambda.FunctionArn;
+import dev.polyqueue.api.aws.lambda.mapping.MappingDefinitions;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.engine.function.FunctionDefinition;
+import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.FunctionService;
+import dev.polyqueue.engine.function.MappingDefinition;
+import dev.polyqueue.engine.function.RemoteFunction;
+import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
@@ -27,8 +33,8 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -57,20 +63,39 @@ class QueueFileExportIT {
         String policy = """
                 {"Statement":[{"Effect":"Allow","Principal":"*","Action":"sqs:SendMessage","Resource":"*",\
                 "Condition":{"StringEquals":{"aws:SourceArn":"%s","aws:SourceAccount":"%s"}}}]}""";
-        String orders = queue(sns, "orders", Map.of(
-                "VisibilityTimeout", "45", "DelaySeconds", "0", "RedrivePolicy", redrive.formatted(dead),
-                "Policy", policy.formatted(topic, sns.account)));
+        String orders = queue(
+                sns,
+                "orders",
+                Map.of(
+                        "VisibilityTimeout",
+                        "45",
+                        "DelaySeconds",
+                        "0",
+                        "RedrivePolicy",
+                        redrive.formatted(dead),
+                        "Policy",
+                        policy.formatted(topic, sns.account)));
         sns.sqs.tagQueue(tag -> tag.queueUrl(sns.url(orders)).tags(Map.of("team", "shop", "cost", "1e3", "é", "")));
         queue(sns, "orphan", Map.of("RedrivePolicy", redrive.formatted(gone)));
         queue(sns, "pay.fifo", Map.of("FifoQueue", "true", "ContentBasedDeduplication", "true"));
         client.send(client.createQueue("orders"), "not exported"); // in the default region
         sns.topic("pay.fifo", Map.of("FifoTopic", "true", "FifoThroughputScope", "MessageGroup"));
-        sns.subscribe(topic, "sqs", orders, Map.of(
-                "RawMessageDelivery", "true", "FilterPolicyScope", "MessageBody", "FilterPolicy", "{\"kind\":[\"paid\"]}",
-                "RedrivePolicy", "{\"deadLetterTargetArn\":\"" + dead + "\"}"));
+        sns.subscribe(
+                topic,
+                "sqs",
+                orders,
+                Map.of(
+                        "RawMessageDelivery",
+                        "true",
+                        "FilterPolicyScope",
+                        "MessageBody",
+                        "FilterPolicy",
+                        "{\"kind\":[\"paid\"]}",
+                        "RedrivePolicy",
+                        "{\"deadLetterTargetArn\":\"" + dead + "\"}"));
         sns.subscribe(topic, "lambda", "arn:aws:lambda:eu-central-1:" + sns.account + ":function:audit", Map.of());
         sns.subscribe(topic, "email", "pending@example.com", Map.of());
-        load(sns.account, "lambda: {functions: [{name: bill, region: eu-central-1, endpoint: '', Timeout: 9}]}");
+        load(sns.account, "lambda: {functions: [{name: bill, region: eu-central-1, endpoint: 'http://x:1', Timeout: 9}]}");
         try (LambdaClient lambda = lambda(sns.account)) {
             lambda.createEventSourceMapping(mapping -> mapping.functionName("bill")
                     .eventSourceArn(orders)
@@ -81,45 +106,54 @@ class QueueFileExportIT {
                     .filterCriteria(criteria -> criteria.filters(filter -> filter.pattern("{\"body\":[\"a\"]}")))
                     .scalingConfig(scaling -> scaling.maximumConcurrency(2))
                     .tags(Map.of("team", "shop")));
-            lambda.createEventSourceMapping(mapping -> mapping.functionName("bill").eventSourceArn(gone).enabled(false));
+            lambda.createEventSourceMapping(
+                    mapping -> mapping.functionName("bill").eventSourceArn(gone).enabled(false));
         }
         sns.deleteQueue(gone);
 
         Sns copy = Sns.on(server, assertRoundTrip(sns.account, "aws"));
 
         String url = copy.url(orders.replace(sns.account, copy.account));
-        assertThat(copy.sqs.getQueueAttributes(get -> get.queueUrl(url).attributeNames(QueueAttributeName.POLICY)).attributes())
+        assertThat(copy.sqs
+                        .getQueueAttributes(get -> get.queueUrl(url).attributeNames(QueueAttributeName.POLICY))
+                        .attributes())
                 .containsValue(policy.formatted(topic.replace(sns.account, copy.account), copy.account));
     }
 
     @Test
     void ociQueuesKeepTheirConsumerGroupsAndGetDistinctNames() throws IOException {
-        try (QueueAdminClient oci = Clients.admin(server.url(), Clients.caller("ocid1.tenancy.oc1.." + client.account))) {
-            String orders = create(oci, ociQueue("orders", "staging")
-                    .retentionInSeconds(3600)
-                    .visibilityInSeconds(45)
-                    .timeoutInSeconds(0)
-                    .deadLetterQueueDeliveryCount(5)
-                    .channelConsumptionLimit(50)
-                    .customEncryptionKeyId("ocid1.key.oc1..first")
-                    .freeformTags(Map.of("temporary", "true"))
-                    .definedTags(Map.of("operations", Map.of("cost", "42")))
-                    .capabilities(List.of(ConsumerGroupsCapabilityDetails.builder()
-                            .isPrimaryConsumerGroupEnabled(false)
-                            .primaryConsumerGroupDisplayName("archive")
-                            .build())));
-            oci.createConsumerGroup(CreateConsumerGroupRequest.builder()
-                    .createConsumerGroupDetails(CreateConsumerGroupDetails.builder()
-                            .queueId(orders)
-                            .displayName("expenses")
-                            .filter(":type = \"expense\"")
-                            .isEnabled(false)
-                            .deadLetterQueueDeliveryCount(3)
-                            .build())
-                    .build());
+        load(client.account, """
+                oci:
+                  queues:
+                    - displayName: bills
+                      compartmentId: ocid1.compartment.oc1..staging
+                      capabilities:
+                        - {type: LARGE_MESSAGES}
+                        - {type: CONSUMER_GROUPS, isPrimaryConsumerGroupEnabled: false,
+                           primaryConsumerGroupDisplayName: archive}
+                      consumerGroups:
+                        - {displayName: expenses, filter: ':type = "expense"', isEnabled: false,
+                           deadLetterQueueDeliveryCount: 3}
+                        - {displayName: audit, isEnabled: true}
+                """); // this SDK has no consumer groups
+        try (QueueAdminClient oci =
+                Clients.admin(server.url(), Clients.caller("ocid1.tenancy.oc1.." + client.account))) {
+            create(
+                    oci,
+                    ociQueue("orders", "staging")
+                            .retentionInSeconds(3600)
+                            .visibilityInSeconds(45)
+                            .timeoutInSeconds(0)
+                            .deadLetterQueueDeliveryCount(5)
+                            .channelConsumptionLimit(50)
+                            .customEncryptionKeyId("ocid1.key.oc1..first")
+                            .freeformTags(Map.of("temporary", "true"))
+                            .definedTags(Map.of("operations", Map.of("cost", "42"))));
             create(oci, ociQueue("orders", "staging"));
             create(oci, ociQueue("orders", "production"));
-            oci.deleteQueue(DeleteQueueRequest.builder().queueId(create(oci, ociQueue("gone", "staging"))).build());
+            oci.deleteQueue(DeleteQueueRequest.builder()
+                    .queueId(create(oci, ociQueue("gone", "staging")))
+                    .build());
         }
 
         assertRoundTrip(client.account, "oci");
@@ -178,9 +212,13 @@ class QueueFileExportIT {
                   topics:
                     - {name: events, subscriptions: [{name: hook, Endpoint: 'http://localhost:1/hook?token=hunter2'}]}
                 """);
-        String attach = "/_polyqueue/queues/orders/triggers?account=" + client.account;
-        assertThat(client.sendJson("POST", attach, "{\"endpoint\": \"http://127.0.0.1:1/invocations\"}").statusCode())
-                .isEqualTo(201);
+        FunctionService functions = server.bean(FunctionService.class);
+        QueueKey orders = new QueueKey(Provider.AWS, client.account, "us-east-1", "orders");
+        functions.createMapping(orders, mappingTo("undeclared"));
+        functions.attach(orders, new FunctionDefinition("http://localhost:2", null, null, false), mappingTo("handler"));
+        functions.setHandler(
+                new FunctionKey(client.account, "us-east-1", "plain"),
+                new RemoteFunction.Handler(UUID.randomUUID(), "http://localhost:2", 7));
 
         assertRoundTrip(client.account, "endpoints");
     }
@@ -194,8 +232,13 @@ class QueueFileExportIT {
             console.createQueue("elsewhere");
             queue(Sns.on(hosted, "any"), "orders", Map.of());
 
-            assertThat(console.request("GET", EXPORT + "default", Map.of()).statusCode()).isEqualTo(401);
-            assertThat(console.request("GET", EXPORT + "default", Map.of("Authorization", TestUsers.basic(TestUsers.VIEWER))).body())
+            assertThat(console.request("GET", EXPORT + "default", Map.of()).statusCode())
+                    .isEqualTo(401);
+            assertThat(console.request(
+                                    "GET",
+                                    EXPORT + "default",
+                                    Map.of("Authorization", TestUsers.basic(TestUsers.VIEWER)))
+                            .body())
                     .isEqualTo("sqs:\n  queues:\n    - name: orders\n      region: eu-central-1\n");
         }
     }
@@ -203,13 +246,18 @@ class QueueFileExportIT {
     /** Compares the export with the expected file, and with that of a new account, which is returned. */
     private String assertRoundTrip(String account, String expected) throws IOException {
         String file = client.request("GET", EXPORT + account, Map.of()).body();
-        Files.writeString(Path.of("target", expected + ".yaml"), file); //TMP
+        Files.writeString(Path.of("target", expected + ".yaml"), file); // TMP
         HttpResponse<String> created = client.sendJson("POST", "/_polyqueue/accounts", declaring(file));
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
-        String copy = JsonMapper.shared().readTree(created.body()).at("/account").stringValue();
+        String copy =
+                JsonMapper.shared().readTree(created.body()).at("/account").stringValue();
         assertThat(client.request("GET", EXPORT + copy, Map.of()).body()).isEqualTo(file);
-        //TMP assertThat(file).isEqualTo(Files.readString(Path.of("src/test/resources/exports", expected + ".yaml")));
+        // TMP assertThat(file).isEqualTo(Files.readString(Path.of("src/test/resources/exports", expected + ".yaml")));
         return copy;
+    }
+
+    private MappingDefinition mappingTo(String function) {
+        return MappingDefinitions.initial(FunctionArn.of(new FunctionKey(client.account, "us-east-1", function)));
     }
 
     private void load(String account, String file) {
@@ -242,9 +290,12 @@ class QueueFileExportIT {
 
     /** Returns the queue's OCID. */
     private static String create(QueueAdminClient oci, CreateQueueDetails.Builder queue) {
-        String work = oci.createQueue(CreateQueueRequest.builder().createQueueDetails(queue.build()).build())
+        String work = oci.createQueue(CreateQueueRequest.builder()
+                        .createQueueDetails(queue.build())
+                        .build())
                 .getOpcWorkRequestId();
-        return oci.getWorkRequest(GetWorkRequestRequest.builder().workRequestId(work).build())
+        return oci.getWorkRequest(
+                        GetWorkRequestRequest.builder().workRequestId(work).build())
                 .getWorkRequest()
                 .getResources()
                 .get(0)

@@ -1,12 +1,12 @@
 package dev.polyqueue.api.aws.lambda;
 
-import org.springframework.util.StringUtils;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.platform.push.HttpAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.springframework.util.StringUtils;
 
 /**
  * Where and how a function is invoked, with all defaults applied (contract sections 1 and 2).

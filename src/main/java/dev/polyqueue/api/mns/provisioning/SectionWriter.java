@@ -41,25 +41,32 @@ record SectionWriter(MnsSettings settings, EngineServices engine) {
         return named(queue.key().name(), queue.key().region())
                 .put(QueueType.NAME, QueueType.of(queue).text(), QueueType.NORMAL.text())
                 .putDifferences(QueueAttributes.of(queue), QueueAttributes.of(QueueAttributes.NONE.definition()))
-                .put(DlqPolicy.NAME, dlqPolicy(target == null ? null : queue.key().sibling(target), policy.maxReceiveCount()))
+                .put(
+                        DlqPolicy.NAME,
+                        dlqPolicy(target == null ? null : queue.key().sibling(target), policy.maxReceiveCount()))
                 .put(DeclaredQueue.TAGS, queue.definition().tags());
     }
 
     private FileEntry write(Topic topic) {
         return named(topic.key().name(), topic.key().region())
-                .putDifferences(TopicAttributes.of(topic.definition()), TopicAttributes.of(TopicAttributes.NONE.definition()))
+                .putDifferences(
+                        TopicAttributes.of(topic.definition()), TopicAttributes.of(TopicAttributes.NONE.definition()))
                 .put(DeclaredTopic.TAGS, topic.definition().tags())
-                .putEntries(DeclaredTopic.SUBSCRIPTIONS, topic.subscriptions().stream().map(each -> write(topic, each)));
+                .putEntries(
+                        DeclaredTopic.SUBSCRIPTIONS,
+                        topic.subscriptions().stream().map(each -> write(topic, each)));
     }
 
     private FileEntry write(Topic topic, Subscription subscription) {
         SubscribeRequest actual = SubscribeRequest.of(subscription);
-        SubscribeRequest defaults = new SubscribeRequest(
-                actual.endpoint(), NotifyStrategy.BACKOFF_RETRY, NotifyContentFormat.XML, null);
+        SubscribeRequest defaults =
+                new SubscribeRequest(actual.endpoint(), NotifyStrategy.BACKOFF_RETRY, NotifyContentFormat.XML, null);
         String queue = subscription.endpoint().queue();
         String endpoint = queue != null
                 ? "acs:mns:%s:%s:queues/%s".formatted(topic.key().region(), settings.account(), queue)
-                : HttpAddress.of(actual.endpoint()).map(HttpAddress::withoutCredentials).orElse(actual.endpoint());
+                : HttpAddress.of(actual.endpoint())
+                        .map(HttpAddress::withoutCredentials)
+                        .orElse(actual.endpoint());
         return new FileEntry()
                 .put(SectionReader.NAME, subscription.name())
                 .put(DeclaredSubscription.ENDPOINT, endpoint)

@@ -58,6 +58,7 @@ public record TopicAttributes(
     /** All attributes of a topic with this definition. */
     public static TopicAttributes of(TopicDefinition definition) {
         return new TopicAttributes(
-                definition.maximumMessageSize(), Boolean.parseBoolean(definition.attributes().get(LOGGING)));
+                definition.maximumMessageSize(),
+                Boolean.parseBoolean(definition.attributes().get(LOGGING)));
     }
 }

@@ -1,8 +1,5 @@
 package dev.polyqueue.api.oci.provisioning;
 
-import java.util.Objects;
-import dev.polyqueue.provisioning.FileEntry;
-import org.jspecify.annotations.Nullable;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.OciSettings;
 import dev.polyqueue.api.oci.Ocid;
@@ -17,13 +14,16 @@ import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
@@ -46,7 +46,9 @@ public final class OciSection implements ApiSection {
     @Override
     public FileEntry write(@Nullable String account, EngineServices engine) {
         String owner = Objects.requireNonNullElse(account, Tenancies.DEFAULT_ACCOUNT);
-        return new FileEntry().putEntries(QUEUES, new QueueWriter(engine.queues(), engine.clocks().now(owner)).write(owner));
+        return new FileEntry()
+                .putEntries(
+                        QUEUES, new QueueWriter(engine.queues(), engine.clocks().now(owner)).write(owner));
     }
 
     @Override

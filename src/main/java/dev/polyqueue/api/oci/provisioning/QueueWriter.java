@@ -12,8 +12,8 @@ import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
-import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.provisioning.FileEntry;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -67,13 +67,24 @@ record QueueWriter(QueueService queues, long now) {
         return new FileEntry()
                 .put(ResourceAttributes.DISPLAY_NAME, name)
                 .put(ResourceAttributes.COMPARTMENT, queue.compartment())
-                .put(QueueReader.RETENTION, settings.retention().toSeconds(), defaults.retention().toSeconds())
-                .put("visibilityInSeconds", settings.visibilityTimeout().toSeconds(), defaults.visibilityTimeout().toSeconds())
-                .put("timeoutInSeconds", settings.receiveWait().toSeconds(), defaults.receiveWait().toSeconds())
+                .put(
+                        QueueReader.RETENTION,
+                        settings.retention().toSeconds(),
+                        defaults.retention().toSeconds())
+                .put(
+                        "visibilityInSeconds",
+                        settings.visibilityTimeout().toSeconds(),
+                        defaults.visibilityTimeout().toSeconds())
+                .put(
+                        "timeoutInSeconds",
+                        settings.receiveWait().toSeconds(),
+                        defaults.receiveWait().toSeconds())
                 .put(DELIVERY_COUNT, redrive == null ? 0 : redrive.maxReceiveCount(), 0)
                 .put(ResourceAttributes.CHANNEL_LIMIT, Integer.valueOf(channelLimit), Integer.valueOf(NO_CHANNEL_LIMIT))
                 .put(ResourceAttributes.ENCRYPTION_KEY, queue.attributes().get(ResourceAttributes.ENCRYPTION_KEY), "")
-                .putEntries(ResourceAttributes.CAPABILITIES, queue.capabilities().stream().map(type -> write(queue, type)))
+                .putEntries(
+                        ResourceAttributes.CAPABILITIES,
+                        queue.capabilities().stream().map(type -> write(queue, type)))
                 .put(FREEFORM_TAGS, queue.definition().tags())
                 .put(DEFINED_TAGS, queue.definedTags().namespaces())
                 .putEntries(
@@ -89,10 +100,13 @@ record QueueWriter(QueueService queues, long now) {
         if (type != QueueCapability.CONSUMER_GROUPS) {
             return entry;
         }
-        OciConsumerGroup primary = new OciConsumerGroup(queue, queue.engineQueue().primary());
+        OciConsumerGroup primary =
+                new OciConsumerGroup(queue, queue.engineQueue().primary());
         return entry.put("isPrimaryConsumerGroupEnabled", primary.definition().enabled(), true)
                 .put("primaryConsumerGroupDisplayName", primary.displayName(), Capabilities.DEFAULT_PRIMARY_NAME)
-                .put("primaryConsumerGroupDeadLetterQueueDeliveryCount", primary.definition().maxReceiveCount());
+                .put(
+                        "primaryConsumerGroupDeadLetterQueueDeliveryCount",
+                        primary.definition().maxReceiveCount());
     }
 
     private static FileEntry write(OciConsumerGroup group) {

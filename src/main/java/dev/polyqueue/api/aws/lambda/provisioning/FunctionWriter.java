@@ -55,12 +55,13 @@ record FunctionWriter(AwsSettings settings, Functions functions, QueueService qu
         MappingMembers members = MappingDefinitions.members(trigger.definition());
         MappingMembers defaults =
                 MappingDefinitions.members(MappingDefinitions.initial(FunctionArn.of(trigger.function())));
-        FileEntry entry = new FileEntry()
-                .put(TriggerReader.QUEUE, trigger.queue().name())
-                .putDifferences(members, defaults);
+        FileEntry entry =
+                new FileEntry().put(TriggerReader.QUEUE, trigger.queue().name()).putDifferences(members, defaults);
         String keyArn = members.kmsKeyArn();
         if (keyArn != null) {
-            entry.put(MemberReader.KMS_KEY_ARN, Placement.forDefaultAccount(keyArn, trigger.queue().account(), settings));
+            entry.put(
+                    MemberReader.KMS_KEY_ARN,
+                    Placement.forDefaultAccount(keyArn, trigger.queue().account(), settings));
         }
         return entry.put(TriggerReader.TAGS, trigger.definition().tags());
     }

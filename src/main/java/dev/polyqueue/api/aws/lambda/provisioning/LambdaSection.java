@@ -1,28 +1,28 @@
 package dev.polyqueue.api.aws.lambda.provisioning;
 
-import dev.polyqueue.engine.function.FunctionRegistry;
-import dev.polyqueue.engine.function.Functions;
-import java.util.Objects;
-import dev.polyqueue.provisioning.FileEntry;
-import org.jspecify.annotations.Nullable;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.LambdaSettings;
 import dev.polyqueue.engine.function.FunctionKey;
+import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.FunctionService;
+import dev.polyqueue.engine.function.Functions;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
+import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -45,7 +45,8 @@ public final class LambdaSection implements ApiSection {
         AwsSettings settings = engine.beans().getBean(AwsSettings.class);
         String owner = Objects.requireNonNullElse(account, settings.account());
         Functions functions = engine.beans().getBean(FunctionRegistry.class).current();
-        return new FileEntry().putEntries(FUNCTIONS, new FunctionWriter(settings, functions, engine.queues()).write(owner));
+        return new FileEntry()
+                .putEntries(FUNCTIONS, new FunctionWriter(settings, functions, engine.queues()).write(owner));
     }
 
     @Override

@@ -1,8 +1,5 @@
 package dev.polyqueue.api.aws.sns.provisioning;
 
-import java.util.Objects;
-import dev.polyqueue.provisioning.FileEntry;
-import org.jspecify.annotations.Nullable;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.EndpointResolver;
@@ -15,11 +12,14 @@ import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 

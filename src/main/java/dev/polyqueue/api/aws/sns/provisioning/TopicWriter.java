@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 record TopicWriter(AwsSettings settings, TopicService topics) {
 
     /** The order of the numbers that {@link #distinct} adds, so that a second export keeps them. */
-    private static final Comparator<String> SHORTEST_FIRST = Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+    private static final Comparator<String> SHORTEST_FIRST =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
     Stream<FileEntry> write(String account) {
         return topics.search(Set.of(account), "", Integer.MAX_VALUE).stream()
@@ -52,7 +53,8 @@ record TopicWriter(AwsSettings settings, TopicService topics) {
                         TopicReader.SUBSCRIPTIONS,
                         topic.subscriptions().stream()
                                 .filter(subscription -> isDeclarable(topic, SubscriptionAttributes.of(subscription)))
-                                .sorted(Comparator.comparing(each -> each.endpoint().address(), SHORTEST_FIRST))
+                                .sorted(Comparator.comparing(
+                                        each -> each.endpoint().address(), SHORTEST_FIRST))
                                 .map(subscription -> write(topic, subscription, urls)));
     }
 

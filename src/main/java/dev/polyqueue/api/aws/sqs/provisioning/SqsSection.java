@@ -1,7 +1,5 @@
 package dev.polyqueue.api.aws.sqs.provisioning;
 
-import java.util.Objects;
-import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.OwnerResolver;
 import dev.polyqueue.api.aws.error.AwsError;
@@ -22,6 +20,7 @@ import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.time.Duration;
@@ -31,6 +30,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;

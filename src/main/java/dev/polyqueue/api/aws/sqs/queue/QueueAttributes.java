@@ -86,7 +86,8 @@ public final class QueueAttributes {
     /** The attributes that a new queue needs in order to equal this one. */
     public static Map<QueueAttribute, String> withoutDefaults(Queue queue) {
         Map<QueueAttribute, String> values = of(queue);
-        values.entrySet().removeIf(entry -> entry.getValue().equals(entry.getKey().defaultValue()));
+        values.entrySet()
+                .removeIf(entry -> entry.getValue().equals(entry.getKey().defaultValue()));
         values.remove(KMS_DATA_KEY_REUSE_PERIOD_SECONDS, DEFAULT_KEY_REUSE_SECONDS);
         if (values.containsKey(KMS_MASTER_KEY_ID)) {
             values.remove(SQS_MANAGED_SSE_ENABLED); // the key turns it off
