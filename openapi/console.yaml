@@ -250,6 +250,30 @@ paths:
                 $ref: "#/components/schemas/QueueView"
         "400":
           $ref: "#/components/responses/InvalidRequest"
+  /_polyqueue/queue-file:
+    get:
+      tags:
+      - Queues
+      summary: "Exports an account's queues, consumer groups, topics, subscriptions and triggers as a queue file in YAML"
+      description: "The file covers all APIs and regions, and can be loaded into any account. It has no messages, no default values and no credentials in endpoints."
+      operationId: exportQueueFile
+      parameters:
+      - name: account
+        in: query
+        description: "An account, or `default` for each API's default account"
+        required: false
+        schema:
+          type: string
+          default: default
+      responses:
+        "200":
+          description: The queue file
+          content:
+            application/yaml:
+              schema:
+                type: string
+        "400":
+          $ref: "#/components/responses/InvalidRequest"
   /_polyqueue/queues/{queue}:
     get:
       tags:
@@ -4828,6 +4852,7 @@ x-operation-order:
 - listAccounts
 - listClocks
 - listQueues
+- exportQueueFile
 - addQueue
 - showQueue
 - changeQueue

@@ -1,15 +1,12 @@
 package dev.polyqueue.provisioning;
 
+import dev.polyqueue.platform.yaml.YamlWriter;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Exports an account as a queue file. Loading the file into a new account and exporting that gives the same file. */
 public final class QueueFileWriter {
@@ -31,13 +28,6 @@ public final class QueueFileWriter {
         Map<String, Map<String, Object>> file = new LinkedHashMap<>();
         apis.forEach(api -> file.put(api.key(), api.write(account, engine.get()).values()));
         file.values().removeIf(Map::isEmpty);
-        DumpSettings settings = DumpSettings.builder()
-                .setSchema(new CoreSchema()) // the reader's schema, which decides what needs quotes
-                .setDefaultFlowStyle(FlowStyle.BLOCK)
-                .setIndicatorIndent(2)
-                .setIndentWithIndicator(true)
-                .setSplitLines(false)
-                .build();
-        return new Dump(settings).dumpToString(file);
+        return YamlWriter.write(file);
     }
 }

@@ -246,13 +246,12 @@ class QueueFileExportIT {
     /** Compares the export with the expected file, and with that of a new account, which is returned. */
     private String assertRoundTrip(String account, String expected) throws IOException {
         String file = client.request("GET", EXPORT + account, Map.of()).body();
-        Files.writeString(Path.of("target", expected + ".yaml"), file); // TMP
         HttpResponse<String> created = client.sendJson("POST", "/_polyqueue/accounts", declaring(file));
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
         String copy =
                 JsonMapper.shared().readTree(created.body()).at("/account").stringValue();
         assertThat(client.request("GET", EXPORT + copy, Map.of()).body()).isEqualTo(file);
-        // TMP assertThat(file).isEqualTo(Files.readString(Path.of("src/test/resources/exports", expected + ".yaml")));
+        assertThat(file).isEqualTo(Files.readString(Path.of("src/test/resources/exports", expected + ".yaml")));
         return copy;
     }
 
