@@ -21,24 +21,6 @@ sqs:
       region: eu-central-1
       FifoQueue: true
       ContentBasedDeduplication: true
-sns:
-  topics:
-    - name: events
-      region: eu-central-1
-      DisplayName: '007'
-      SignatureVersion: 2
-      subscriptions:
-        - Protocol: lambda
-          Endpoint: arn:aws:lambda:eu-central-1:000000000000:function:audit
-        - queue: orders
-          RawMessageDelivery: true
-          FilterPolicyScope: MessageBody
-          FilterPolicy: '{"kind":["paid"]}'
-          deadLetterQueue: dead
-    - name: pay.fifo
-      region: eu-central-1
-      FifoTopic: true
-      FifoThroughputScope: MessageGroup
 lambda:
   functions:
     - name: bill
@@ -59,3 +41,21 @@ lambda:
             MaximumConcurrency: 2
           Tags:
             team: shop
+sns:
+  topics:
+    - name: events
+      region: eu-central-1
+      DisplayName: '007'
+      SignatureVersion: 2
+      subscriptions:
+        - Protocol: lambda
+          Endpoint: arn:aws:lambda:eu-central-1:000000000000:function:audit
+        - queue: orders
+          RawMessageDelivery: true
+          FilterPolicyScope: MessageBody
+          FilterPolicy: '{"kind":["paid"]}'
+          deadLetterQueue: dead
+    - name: pay.fifo
+      region: eu-central-1
+      FifoTopic: true
+      FifoThroughputScope: MessageGroup

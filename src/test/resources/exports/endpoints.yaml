@@ -1,15 +1,6 @@
 sqs:
   queues:
     - name: orders
-sns:
-  topics:
-    - name: events
-      subscriptions:
-        - Protocol: https
-          Endpoint: https://localhost:1/hook?subscription=2
-          RawMessageDelivery: true
-        - Protocol: https
-          Endpoint: https://localhost:1/hook
 lambda:
   functions:
     - name: plain
@@ -21,6 +12,15 @@ lambda:
       endpoint: ''
       triggers:
         - queue: orders
+sns:
+  topics:
+    - name: events
+      subscriptions:
+        - Protocol: https
+          Endpoint: https://localhost:1/hook
+          RawMessageDelivery: true
+        - Protocol: https
+          Endpoint: https://localhost:1/hook?subscription=2
 mns:
   topics:
     - name: events
