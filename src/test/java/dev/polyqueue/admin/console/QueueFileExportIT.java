@@ -95,7 +95,9 @@ class QueueFileExportIT {
                         "{\"deadLetterTargetArn\":\"" + dead + "\"}"));
         sns.subscribe(topic, "lambda", "arn:aws:lambda:eu-central-1:" + sns.account + ":function:audit", Map.of());
         sns.subscribe(topic, "email", "pending@example.com", Map.of());
-        load(sns.account, "lambda: {functions: [{name: bill, region: eu-central-1, endpoint: 'http://x:1', Timeout: 9}]}");
+        load(
+                sns.account,
+                "lambda: {functions: [{name: bill, region: eu-central-1, endpoint: 'http://x:1', Timeout: 9}]}");
         try (LambdaClient lambda = lambda(sns.account)) {
             lambda.createEventSourceMapping(mapping -> mapping.functionName("bill")
                     .eventSourceArn(orders)
