@@ -58,10 +58,7 @@ export class TestScreen extends Component {
   async load() {
     const { account } = this.props.filters;
     try {
-      const [clock, { faults }] = await Promise.all([
-        get('/clock', { account }),
-        get('/faults', { account }),
-      ]);
+      const [clock, { faults }] = await Promise.all([get('/clock', { account }), get('/faults', { account })]);
       if (account === this.props.filters.account) {
         this.setState({
           tools: { clock: { ...clock, ahead: seconds(clock.offset), read: performance.now() }, faults },

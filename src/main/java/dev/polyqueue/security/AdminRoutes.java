@@ -21,14 +21,16 @@ public final class AdminRoutes {
     static final RequestMatcher PAGES = new OrRequestMatcher(CONSOLE_PAGES, pathPattern("/swagger-ui/**"));
 
     public static final RequestMatcher TEST_TOOLS = new OrRequestMatcher(
-            pathPattern("/_polyqueue/{tool:accounts|clock|events|faults|report|requests|reset|triggers}/**"),
+            pathPattern(
+                    "/_polyqueue/{tool:accounts|clock|events|faults|functions|report|requests|reset|triggers|warnings}/**"),
             pathPattern("/_polyqueue/queues/*/{tool:idle|triggers}"));
 
     /** The console's pages, and the requests that they make. */
     public static final RequestMatcher CONSOLE =
             request -> CONSOLE_PAGES.matches(request) || DATA.matches(request) && !TEST_TOOLS.matches(request);
 
-    static final RequestMatcher EXPORTS = pathPattern("/_polyqueue/queues/*/export");
+    static final RequestMatcher EXPORTS =
+            new OrRequestMatcher(pathPattern("/_polyqueue/queues/*/export"), pathPattern("/_polyqueue/queue-file"));
 
     static final RequestMatcher IMPORTS = pathPattern("/_polyqueue/queues/*/import");
 

@@ -223,7 +223,7 @@ class TemplatesIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            Timeout: 1,            | Timeout: 601,            | 44 | visibility timeout
+            Timeout: 1,            | Timeout: 601,            | 44 | Raise the VisibilityTimeout of orders-test
             VisibilityTimeout: 600 | VisibilityTimeout: 50000 | 14 | from 0 to 43200
             BatchSize: 2           | BatchSize: 11            | 42 | batch window
             {kind: [order]}        | {kind: order}            | 24 | FilterPolicy

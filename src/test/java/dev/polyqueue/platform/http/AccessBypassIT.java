@@ -48,6 +48,7 @@ class AccessBypassIT {
     private static final List<String> TEST_TOOLS = List.of(
             "GET /_polyqueue/events?account=000000000000",
             "GET /_polyqueue/faults?account=000000000000",
+            "GET /_polyqueue/warnings?account=000000000000",
             "POST /_polyqueue/reset?account=000000000000");
 
     private static final List<String> CHANGES_BY_TESTS = List.of(

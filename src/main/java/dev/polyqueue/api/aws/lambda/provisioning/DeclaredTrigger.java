@@ -70,10 +70,14 @@ record DeclaredTrigger(
             Problems problems) {
         Optional<Duration> timeout = visibilityTimeouts.apply(queue);
         if (timeout.isPresent()) {
-            problems.check(
-                    queueLocation,
-                    AwsException.class,
-                    () -> MappingDefinitions.checkTimeout(target.timeout(), timeout.get()));
+            try {
+                MappingDefinitions.checkTimeout(target.timeout(), timeout.get());
+            } catch (AwsException tooLong) {
+                problems.add(
+                        queueLocation,
+                        "%s. Raise the VisibilityTimeout of %s, or lower the Timeout of %s"
+                                .formatted(tooLong.getMessage(), queue.name(), function.name()));
+            }
         } else if (find(functions).isEmpty()) {
             problems.add(
                     queueLocation,
