@@ -2,6 +2,7 @@ package dev.polyqueue.admin;
 
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
+import dev.polyqueue.api.dispatch.ReadsManyQueues;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Provider;
@@ -10,6 +11,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -69,16 +71,20 @@ class ElasticMqController {
                 .body(health.getStatusCode().is2xxSuccessful() ? "OK" : "Not ready");
     }
 
-    /** Counts one queue at a time, so that a server with many queues is not flooded. */
+    @ReadsManyQueues
     @GetMapping({"/statistics/queues", "/statistics/queues/"})
     Callable<List<QueueStatistics>> statistics() {
-        return () -> ofDefaultAccount()
-                .map(queue -> {
-                    MessageCounts counts = messages.counts(queue, queue.primary());
-                    return new QueueStatistics(
-                            queue.key().name(), new Counts(counts.visible(), counts.inFlight(), counts.delayed()));
-                })
-                .toList();
+        return () -> {
+            List<Queue> all = ofDefaultAccount().toList();
+            Iterator<MessageCounts> counted = messages.countQueues(all).iterator();
+            return all.stream()
+                    .map(queue -> {
+                        MessageCounts counts = counted.next();
+                        return new QueueStatistics(
+                                queue.key().name(), new Counts(counts.visible(), counts.inFlight(), counts.delayed()));
+                    })
+                    .toList();
+        };
     }
 
     @GetMapping("/statistics/queues/{name}")

@@ -110,8 +110,10 @@ class DeclaredFunctionsIT {
                 .containsExactly(
                         "queues:8:11: Maximum batch window in seconds must be greater than 0"
                                 + " if maximum batch size is greater than 10",
-                        "queues:8:19: Queue visibility timeout: 60 seconds is less than Function timeout: 61 seconds",
-                        "queues:9:19: Queue visibility timeout: 30 seconds is less than Function timeout: 61 seconds",
+                        "queues:8:19: Queue visibility timeout: 60 seconds is less than Function timeout: 61 seconds."
+                                + " Raise the VisibilityTimeout of orders, or lower the Timeout of billing",
+                        "queues:9:19: Queue visibility timeout: 30 seconds is less than Function timeout: 61 seconds."
+                                + " Raise the VisibilityTimeout of short, or lower the Timeout of billing",
                         "queues:11:19: the queue missing does not exist in this account and region;"
                                 + " declare or create it");
         assertThat(account.queues()).containsExactly("SQS orders");

@@ -295,6 +295,11 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
+    public List<MessageCounts> countQueues(List<Queue> queues) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public long countInFlight(Queue queue, ConsumerGroup group) {
         throw new UnsupportedOperationException();
     }

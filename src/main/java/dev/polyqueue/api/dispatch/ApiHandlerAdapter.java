@@ -29,18 +29,18 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
     private final ApiResponder responder;
     private final @Nullable FaultInjector faults;
     private final Executor executor;
-    private final Function<Class<?>, WorkerPool> pools;
+    private final Function<HandlerMethod, WorkerPool> pools;
 
     /**
      * @param executor runs the calls that a fault has delayed
-     * @param pools finds the pool for a controller
+     * @param pools finds the pool for a controller method
      */
     ApiHandlerAdapter(
             List<ApiArgumentResolver> resolvers,
             ApiResponder responder,
             @Nullable FaultInjector faults,
             Executor executor,
-            Function<Class<?>, WorkerPool> pools) {
+            Function<HandlerMethod, WorkerPool> pools) {
         this.resolvers = resolvers;
         this.responder = responder;
         this.faults = faults;
@@ -77,9 +77,7 @@ final class ApiHandlerAdapter extends RequestMappingHandlerAdapter {
             if (result instanceof DirectCall<?> direct) {
                 return CompletableFuture.completedFuture(direct.call());
             }
-            return result instanceof Callable<?> call
-                    ? pools.apply(getBeanType()).submit(TreeBudget.propagateTo(call))
-                    : result;
+            return result instanceof Callable<?> call ? pools.apply(this).submit(TreeBudget.propagateTo(call)) : result;
         }
     }
 

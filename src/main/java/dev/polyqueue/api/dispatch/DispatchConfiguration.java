@@ -44,6 +44,7 @@ class DispatchConfiguration {
             ObjectProvider<ApiResponder> responder,
             ObjectProvider<FaultInjector> faults,
             @Qualifier("readPool") ObjectProvider<WorkerPool> readPool,
+            @Qualifier("listingPool") ObjectProvider<WorkerPool> listingPool,
             ObjectProvider<ControllerPool> otherPools,
             @Qualifier(TaskExecutionAutoConfiguration.APPLICATION_TASK_EXECUTOR_BEAN_NAME)
                     ObjectProvider<Executor> executor) {
@@ -61,17 +62,18 @@ class DispatchConfiguration {
             @Override
             public RequestMappingHandlerAdapter getRequestMappingHandlerAdapter() {
                 WorkerPool reads = readPool.getObject();
+                WorkerPool listings = listingPool.getObject();
                 List<ControllerPool> others = otherPools.stream().toList();
                 return new ApiHandlerAdapter(
                         resolvers.orderedStream().toList(),
                         responder.getObject(),
                         faults.getIfAvailable(),
                         task -> executor.getObject().execute(task),
-                        controller -> others.stream()
-                                .filter(other -> other.serves(controller))
+                        method -> others.stream()
+                                .filter(other -> other.serves(method.getBeanType()))
                                 .map(ControllerPool::pool)
                                 .findFirst()
-                                .orElse(reads));
+                                .orElse(method.hasMethodAnnotation(ReadsManyQueues.class) ? listings : reads));
             }
         };
     }

@@ -43,6 +43,9 @@ public interface DeliveryStore {
     /** Counts each consumer group's messages: those of a channel, or all if the channel is null. */
     List<MessageCounts> count(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel);
 
+    /** Counts the messages of each queue's primary consumer group. */
+    List<MessageCounts> countQueues(List<Queue> queues);
+
     /** Counts the messages in flight. Unlike that of {@link #count}, the result is never cached. */
     long countInFlight(Queue queue, ConsumerGroup consumerGroup);
 }

@@ -286,6 +286,11 @@ public class MessageService {
         return deliveryStore.count(queue, consumerGroups, channel);
     }
 
+    /** Like {@link #counts} for the primary consumer groups of a listing's queues, in a few transactions for all. */
+    public List<MessageCounts> countQueues(List<Queue> listed) {
+        return deliveryStore.countQueues(listed);
+    }
+
     /** Counts the messages in flight. Unlike {@link #counts}, the result is never cached, even for a large queue. */
     public long countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         return deliveryStore.countInFlight(queue, consumerGroup);

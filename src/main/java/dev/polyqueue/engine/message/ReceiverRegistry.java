@@ -77,7 +77,7 @@ public final class ReceiverRegistry implements QueueListener {
                 queues, store, deliveryStore, observer, alarms, clocks, paused::containsKey, () -> draining);
         clocks.onChange(changed ->
                 all().filter(list -> changed.test(list.queue().account())).forEach(WaitList::wake));
-        wakeupNotifier.onMessagesAvailable(queueId -> listsOf(queueId).forEach(WaitList::wake));
+        wakeupNotifier.onMessagesAvailable(this::onNotification);
     }
 
     /**
@@ -133,6 +133,20 @@ public final class ReceiverRegistry implements QueueListener {
     }
 
     /**
+     * A notification names only the queue. If receivers wait for several of its channels or consumer groups, one query
+     * finds out which have messages, instead of a claim for each.
+     */
+    private void onNotification(long queueId) {
+        List<WaitList> waiting =
+                listsOf(queueId).stream().filter(list -> list.size() > 0).toList();
+        if (waiting.size() > 1) {
+            var unused = wakeThoseWithMessages(waiting, false); // if it fails, the next poll finds the messages
+        } else {
+            listsOf(queueId).forEach(WaitList::wake);
+        }
+    }
+
+    /**
      * Polls for the messages of all waiting receivers, in case a notification was lost. It finds those that are visible
      * or will be within two seconds. Most polls look back only that far too, because older parts of the index may be
      * full of dead entries.
@@ -149,18 +163,23 @@ public final class ReceiverRegistry implements QueueListener {
         }
         long startedAt = System.nanoTime();
         boolean fullPoll = startedAt - fullPollDue >= 0;
+        wakeThoseWithMessages(waiting, fullPoll).thenRun(() -> {
+            if (fullPoll) {
+                fullPollDue = startedAt + FULL_POLL_PACING.pauseNanos(System.nanoTime() - startedAt);
+            }
+        });
+    }
+
+    private CompletableFuture<?> wakeThoseWithMessages(List<WaitList> waiting, boolean fullPoll) {
         List<VisibilityWindow> windows = waiting.stream()
                 .map(list -> {
                     long now = clocks.now(list.queue().account());
                     return list.window(fullPoll ? 0 : now - RECENT_MILLIS, now + RECENT_MILLIS);
                 })
                 .toList();
-        store.nextVisible(windows).thenAccept(next -> {
+        return store.nextVisible(windows).thenAccept(next -> {
             for (int i = 0; i < next.size(); i++) {
                 waiting.get(i).wakeAt(next.get(i));
-            }
-            if (fullPoll) {
-                fullPollDue = startedAt + FULL_POLL_PACING.pauseNanos(System.nanoTime() - startedAt);
             }
         });
     }

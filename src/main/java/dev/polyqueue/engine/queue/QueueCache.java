@@ -1,16 +1,26 @@
 package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.citus.AnyNode;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DefinitionCache;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Stream;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** A cache of queues that is cleared when a queue changes on any server. */
+/** A cache of queues, from which a queue is evicted when it changes on any server. */
 @Component
 public class QueueCache {
 
     private final QueueLoader loader;
     private final DefinitionCache<QueueKey, Queue> cache = new DefinitionCache<>(QueueCache::newer);
+
+    /** By the ordinal of a {@link DeadLetterPolicy}. */
+    private final AtomicLongArray changes = new AtomicLongArray(DeadLetterPolicy.values().length);
 
     public QueueCache(QueueLoader loader) {
         this.loader = loader;
@@ -22,11 +32,15 @@ public class QueueCache {
     }
 
     /**
-     * A counter that increases whenever this server learns that a queue was created, changed or deleted. Never reads
-     * the database.
+     * A counter that increases whenever this server learns that a queue with this policy may have been created,
+     * changed or deleted. Never reads the database.
      */
-    public long changes() {
-        return cache.evictions();
+    public long changes(DeadLetterPolicy policy) {
+        return changes.get(policy.ordinal());
+    }
+
+    private void countChange(Provider provider) {
+        changes.incrementAndGet(DeadLetterPolicy.of(provider).ordinal());
     }
 
     /** The queue, from the cache if possible. */
@@ -54,15 +68,32 @@ public class QueueCache {
     /** Evicts a queue that has turned out to be outdated, unless the cache already has a newer version. */
     public void invalidate(Queue queue) {
         cache.evict(queue.key(), queue);
+        countChange(queue.key().provider());
     }
 
     void forget(QueueKey key) {
         cache.evict(key);
+        countChange(key.provider());
     }
 
-    /** Clears the cache if any queue has changed since the last call; returns whether it did. */
+    /** A restored database may have been edited, so its versions prove nothing. */
+    @EventListener(DatabaseReplacedEvent.class)
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    void clear() {
+        cache.clear();
+    }
+
+    /** Evicts the queues that have changed since the last call. Returns whether any queue has, cached or not. */
     boolean refresh() {
-        return cache.clearIfChanged(loader.changeNumber());
+        boolean changed = cache.evictIfChanged(loader.changeNumber(), cached -> {
+            Set<QueueVersion> current =
+                    loader.versions(cached.stream().map(Queue::id).toList());
+            return queue -> current.contains(QueueVersion.of(queue));
+        });
+        if (changed) {
+            Stream.of(Provider.values()).forEach(this::countChange);
+        }
+        return changed;
     }
 
     private static Queue newer(Queue old, Queue fresh) {

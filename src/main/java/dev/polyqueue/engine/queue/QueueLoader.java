@@ -2,8 +2,15 @@ package dev.polyqueue.engine.queue;
 
 import dev.polyqueue.engine.transaction.ChangeCounter;
 import jakarta.persistence.EntityManager;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -11,6 +18,9 @@ import org.springframework.transaction.annotation.Transactional;
 /** Reads queues from the database for {@link QueueCache}. */
 @Service
 public class QueueLoader {
+
+    /** A statement can have only so many parameters. */
+    private static final int IDS_PER_QUERY = 1_000;
 
     private final QueueRepository repository;
     private final EntityManager entities;
@@ -33,12 +43,31 @@ public class QueueLoader {
         return find(key);
     }
 
-    /** The queues with the given policy that limit the receive count, for all consumer groups or for one. */
+    /**
+     * The queues with the given policy that limit the receive count, for all consumer groups or for one.
+     *
+     * @param known an earlier result. Only the queues that are new or have changed since are read
+     */
     @Transactional(readOnly = true)
-    public List<Queue> withReceiveLimit(DeadLetterPolicy policy) {
-        return repository.findWithReceiveLimit(policy.providers()).stream()
-                .map(this::detach)
-                .toList();
+    public List<Queue> withReceiveLimit(DeadLetterPolicy policy, List<Queue> known) {
+        Set<QueueVersion> wanted = new HashSet<>(repository.findWithReceiveLimit(policy.providers()));
+        List<Queue> queues = new ArrayList<>(known);
+        queues.removeIf(queue -> !wanted.remove(QueueVersion.of(queue)));
+        inChunks(wanted.stream().map(QueueVersion::id).toList(), repository::findByIdInOrderByQueueKeyName)
+                .forEach(entity -> queues.add(detach(entity)));
+        return queues;
+    }
+
+    /** The current versions of those of the queues that still exist. */
+    @Transactional(readOnly = true)
+    Set<QueueVersion> versions(List<Long> ids) {
+        return inChunks(ids, repository::findVersions).collect(Collectors.toSet());
+    }
+
+    private static <T> Stream<T> inChunks(List<Long> ids, Function<List<Long>, List<T>> query) {
+        return IntStream.iterate(0, start -> start < ids.size(), start -> start + IDS_PER_QUERY)
+                .mapToObj(start -> ids.subList(start, Math.min(start + IDS_PER_QUERY, ids.size())))
+                .flatMap(chunk -> query.apply(chunk).stream());
     }
 
     /** A number that changes whenever a queue changes on any server. */

@@ -34,13 +34,15 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @EntityGraph(attributePaths = "consumerGroups")
     List<QueueEntity> findAllByOrderById();
 
-    @EntityGraph(attributePaths = "consumerGroups")
+    @Query("select q.id, q.version from QueueEntity q where q.id in :ids")
+    List<QueueVersion> findVersions(List<Long> ids);
+
     @Query("""
-            select q from QueueEntity q
+            select q.id, q.version from QueueEntity q
             where q.queueKey.provider in :providers
               and (q.maxReceiveCount > 0 or exists (select 1 from q.consumerGroups g where g.maxReceiveCount > 0))
             """)
-    List<QueueEntity> findWithReceiveLimit(List<Provider> providers);
+    List<QueueVersion> findWithReceiveLimit(List<Provider> providers);
 
     /**
      * Lists the IDs of one page of queues, sorted by name.

@@ -1,10 +1,13 @@
 package dev.polyqueue.engine.transaction;
 
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -37,27 +40,24 @@ public final class DefinitionCache<K, V> {
     }
 
     /** The check and the write are atomic, so that no other thread sees an outdated value. */
-    private void store(K key, V value, long expectedEvictions) {
-        values.compute(key, (same, old) -> {
-            if (evictions.get() != expectedEvictions) {
-                return old;
-            }
-            return old == null ? value : newer.apply(old, value);
-        });
+    private synchronized void store(K key, V value, long expectedEvictions) {
+        if (evictions.get() == expectedEvictions) {
+            values.merge(key, value, newer);
+        }
     }
 
-    public void evict(K key) {
+    public synchronized void evict(K key) {
         evictions.incrementAndGet();
         values.remove(key);
     }
 
     /** Evicts an outdated value, unless another has already replaced it. */
-    public void evict(K key, V outdated) {
+    public synchronized void evict(K key, V outdated) {
         evictions.incrementAndGet();
         values.remove(key, outdated);
     }
 
-    public void clear() {
+    public synchronized void clear() {
         evictions.incrementAndGet();
         values.clear();
     }
@@ -68,17 +68,31 @@ public final class DefinitionCache<K, V> {
      * @param changeNumber from {@link ChangeCounter#read}
      */
     public boolean clearIfChanged(long changeNumber) {
+        return evictIfChanged(changeNumber, cached -> value -> false);
+    }
+
+    /**
+     * Like {@link #clearIfChanged}, but keeps the values that are still current.
+     *
+     * @param check gets the cached values, and may read the database to tell which are current
+     */
+    public boolean evictIfChanged(long changeNumber, Function<Collection<V>, Predicate<V>> check) {
         if (changeNumber == lastChangeNumber) {
             return false;
         }
+        Map<K, V> cached;
+        synchronized (this) {
+            evictions.incrementAndGet(); // keeps out the values that are being read now, which the check would miss
+            cached = Map.copyOf(values);
+        }
+        Predicate<V> isCurrent = check.apply(cached.values());
+        cached.forEach((key, value) -> {
+            if (!isCurrent.test(value)) {
+                evict(key, value);
+            }
+        });
         lastChangeNumber = changeNumber;
-        clear();
         return true;
-    }
-
-    /** How often anything was evicted or the cache was cleared. */
-    public long evictions() {
-        return evictions.get();
     }
 
     public boolean isEmpty() {

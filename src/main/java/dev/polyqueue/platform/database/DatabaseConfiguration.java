@@ -131,6 +131,12 @@ class DatabaseConfiguration {
         return WorkerPool.fixed("read", 5, timeouts.request());
     }
 
+    /** Like the read pool, for requests that read or count all of an account's queues. */
+    @Bean
+    WorkerPool listingPool(DatabaseTimeouts timeouts) {
+        return WorkerPool.fixed("listing", 2, timeouts.request());
+    }
+
     @Bean
     HealthIndicator dbHealthIndicator(MessageStore messages, DatabaseStatus status, DatabaseTimeouts timeouts) {
         return new DatabaseHealth(messages::probe, status, timeouts.request().dividedBy(5));

@@ -10,6 +10,7 @@ import dev.polyqueue.testing.PlainQueue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class QueueCacheTest {
@@ -53,6 +54,21 @@ class QueueCacheTest {
         known.find(KEY);
 
         assertThat(known.find(KEY)).contains(version(2));
+    }
+
+    @Test
+    void aRefreshEvictsAQueueOnlyIfItHasChanged() {
+        when(store.find(KEY)).thenReturn(Optional.of(QUEUE));
+        when(store.changeNumber()).thenReturn(1L, 2L);
+        when(store.versions(List.of(QUEUE.id())))
+                .thenReturn(Set.of(QueueVersion.of(QUEUE)))
+                .thenReturn(Set.of(QueueVersion.of(version(2))));
+        known.find(KEY);
+
+        known.refresh();
+        assertThat(known.cached(KEY)).contains(QUEUE);
+        known.refresh();
+        assertThat(known.cached(KEY)).isEmpty();
     }
 
     @Test

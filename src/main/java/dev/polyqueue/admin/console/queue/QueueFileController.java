@@ -1,10 +1,12 @@
 package dev.polyqueue.admin.console.queue;
 
+import dev.polyqueue.api.dispatch.ReadsManyQueues;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
 import dev.polyqueue.provisioning.QueueFileWriter;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -34,11 +36,12 @@ class QueueFileController {
      * @param account an account, or {@code default} for each API's default account
      */
     @GetMapping(path = "/_polyqueue/queue-file", produces = MediaType.APPLICATION_YAML_VALUE)
-    ResponseEntity<String> exportQueueFile(@RequestParam(defaultValue = DEFAULT_ACCOUNTS) String account) {
+    @ReadsManyQueues
+    Callable<ResponseEntity<String>> exportQueueFile(@RequestParam(defaultValue = DEFAULT_ACCOUNTS) String account) {
         if (!account.matches("[0-9a-z]{1,20}")) {
             throw new InvalidRequestException("account must be an account ID or " + DEFAULT_ACCOUNTS);
         }
-        return ResponseEntity.ok()
+        return () -> ResponseEntity.ok()
                 .contentType(new MediaType(MediaType.APPLICATION_YAML, StandardCharsets.UTF_8))
                 .headers(headers -> headers.setContentDisposition(
                         ContentDisposition.attachment().filename("queues.yaml").build()))

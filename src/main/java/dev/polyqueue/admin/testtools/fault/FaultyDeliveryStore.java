@@ -144,6 +144,14 @@ final class FaultyDeliveryStore implements DeliveryStore {
     }
 
     @Override
+    public List<MessageCounts> countQueues(List<Queue> queues) {
+        Iterator<MessageCounts> counts = store.countQueues(queues).iterator();
+        return queues.stream()
+                .map(queue -> duplicates.addTo(counts.next(), queue.primary().id(), null))
+                .toList();
+    }
+
+    @Override
     public CompletableFuture<List<Settled>> changeVisibility(
             Queue queue, List<VisibilityChange> changes, ReceiptRule rule, Consumer<List<Settled>> onCommit) {
         if (duplicates.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.mns.management;
 
 import dev.polyqueue.api.dispatch.ApiController;
+import dev.polyqueue.api.dispatch.ReadsManyQueues;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.management.web.Actions;
 import dev.polyqueue.engine.queue.Api;
@@ -57,6 +58,7 @@ class QueueManagementController {
 
     /** List queues. Sorted by name. */
     @RequestMapping("/ListQueue")
+    @ReadsManyQueues
     Callable<Page<QueueData>> listQueue(MnsCaller caller, @Valid ListQueueRequest request, @Valid PageRequest page) {
         return () -> queues.list(caller, request, page);
     }

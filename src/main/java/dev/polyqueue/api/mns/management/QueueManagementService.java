@@ -3,12 +3,14 @@ package dev.polyqueue.api.mns.management;
 import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.queue.MnsQueueService;
+import dev.polyqueue.api.mns.queue.QueueMeta;
 import dev.polyqueue.api.mns.queue.QueueType;
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
@@ -43,7 +45,8 @@ class QueueManagementService {
     }
 
     QueueData get(MnsCaller caller, String name) {
-        return data(caller, queues.find(caller.queueKey(name)).orElseThrow(MnsErrors::noQueue));
+        Queue queue = queues.find(caller.queueKey(name)).orElseThrow(MnsErrors::noQueue);
+        return QueueData.of(caller, queue, rules.getAttributes(queue));
     }
 
     void delete(MnsCaller caller, String name) {
@@ -63,11 +66,10 @@ class QueueManagementService {
         Page<Queue> page = wanted.select(all.filter(queue -> type == null || QueueType.of(queue) == type)
                 .filter(queue ->
                         TagParameter.matchAll(request.tag(), queue.definition().tags())));
-        return page.withData(
-                page.pageData().stream().map(queue -> data(caller, queue)).toList());
-    }
-
-    private QueueData data(MnsCaller caller, Queue queue) {
-        return QueueData.of(caller, queue, rules.getAttributes(queue));
+        Iterator<QueueMeta> attributes =
+                rules.getAttributes(page.pageData(), queue -> null).iterator();
+        return page.withData(page.pageData().stream()
+                .map(queue -> QueueData.of(caller, queue, attributes.next()))
+                .toList());
     }
 }

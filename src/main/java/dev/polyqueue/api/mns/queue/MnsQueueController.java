@@ -2,6 +2,7 @@ package dev.polyqueue.api.mns.queue;
 
 import dev.polyqueue.api.dispatch.ApiController;
 import dev.polyqueue.api.dispatch.DirectCall;
+import dev.polyqueue.api.dispatch.ReadsManyQueues;
 import dev.polyqueue.api.mns.Limits;
 import dev.polyqueue.api.mns.Listing;
 import dev.polyqueue.api.mns.MnsCaller;
@@ -78,6 +79,7 @@ class MnsQueueController {
      * @param withMeta {@code true} to return the attributes in addition to the URL and the name
      */
     @GetMapping
+    @ReadsManyQueues
     Callable<ListQueueResponse> listQueue(
             MnsCaller caller,
             @RequestHeader(name = "x-mns-prefix", defaultValue = "") String prefix,

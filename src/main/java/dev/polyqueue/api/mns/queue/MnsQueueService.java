@@ -6,6 +6,7 @@ import dev.polyqueue.api.mns.MnsCaller;
 import dev.polyqueue.api.mns.error.MnsErrors;
 import dev.polyqueue.api.mns.error.MnsException;
 import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.MessageService;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -15,10 +16,11 @@ import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueListing;
 import dev.polyqueue.engine.queue.QueueService;
-import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -117,7 +119,15 @@ public class MnsQueueService {
     }
 
     public QueueMeta getAttributes(Queue queue) {
-        return meta(queue, null);
+        return QueueMeta.of(null, queue, messages.counts(queue, queue.primary()));
+    }
+
+    /** Like {@link #getAttributes(Queue)}, for a page of queues. */
+    public List<QueueMeta> getAttributes(List<Queue> page, Function<Queue, @Nullable String> url) {
+        Iterator<MessageCounts> counts = messages.countQueues(page).iterator();
+        return page.stream()
+                .map(queue -> QueueMeta.of(url.apply(queue), queue, counts.next()))
+                .toList();
     }
 
     public void delete(QueueKey key) {
@@ -134,16 +144,13 @@ public class MnsQueueService {
                         (after, limit) -> queues.list(new QueueListing(
                                 Provider.ALIBABA, account.id(), account.region(), listing.prefix(), after, limit)),
                         MnsQueueService::name);
-        List<ListedQueue> entries = new ArrayList<>();
-        for (Queue queue : listing.page(found)) {
-            String url = caller.queueUrl(name(queue));
-            entries.add(listing.withMeta() ? meta(queue, url) : new QueueSummary(url, name(queue)));
-        }
+        List<Queue> page = listing.page(found);
+        List<ListedQueue> entries = listing.withMeta()
+                ? List.copyOf(getAttributes(page, queue -> caller.queueUrl(name(queue))))
+                : page.stream()
+                        .<ListedQueue>map(queue -> new QueueSummary(caller.queueUrl(name(queue)), name(queue)))
+                        .toList();
         return new ListQueueResponse(entries, listing.nextMarker(found, MnsQueueService::name));
-    }
-
-    private QueueMeta meta(Queue queue, @Nullable String url) {
-        return QueueMeta.of(url, queue, messages.counts(queue, queue.primary()));
     }
 
     private static String name(Queue queue) {

@@ -181,6 +181,11 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
+    public List<MessageCounts> countQueues(List<Queue> queues) {
+        return queries.countQueues(queues);
+    }
+
+    @Override
     public long countInFlight(Queue queue, ConsumerGroup consumerGroup) {
         return queries.countInFlight(queue, consumerGroup);
     }

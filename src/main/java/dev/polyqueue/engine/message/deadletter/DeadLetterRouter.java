@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -26,8 +28,11 @@ import org.springframework.stereotype.Component;
 @Component
 class DeadLetterRouter {
 
-    /** @param changes see {@link QueueCache#changes} */
-    private record Loaded(long changes, List<DeadLetterRoute> routes) {}
+    /**
+     * @param changes see {@link QueueCache#changes}
+     * @param sources the queues that limit the receive count
+     */
+    private record Loaded(long changes, List<Queue> sources, List<DeadLetterRoute> routes) {}
 
     private final QueueCache queues;
     private final QueueLoader loader;
@@ -75,11 +80,19 @@ class DeadLetterRouter {
                 .toList();
     }
 
-    /** The timed routes that begin or end in a queue. */
-    List<DeadLetterRoute> timedTouching(Queue queue) {
-        return queue.deadLetterPolicy().movesOnTimeout()
-                ? Stream.concat(own(queue), fromOtherQueues(queue)).toList()
-                : List.of();
+    /** The timed routes that begin or end in any of the queues, each of them once. */
+    List<DeadLetterRoute> timedTouching(List<Queue> touched) {
+        List<Queue> timed = touched.stream()
+                .filter(queue -> queue.deadLetterPolicy().movesOnTimeout())
+                .toList();
+        Set<Long> ids = timed.stream().map(Queue::id).collect(Collectors.toSet());
+        Stream<DeadLetterRoute> incoming = timed.stream()
+                .map(Queue::deadLetterPolicy)
+                .distinct()
+                .flatMap(this::betweenQueues)
+                .filter(route -> ids.contains(route.target().queue().id())
+                        && !ids.contains(route.source().id()));
+        return Stream.concat(timed.stream().flatMap(this::own), incoming).toList();
     }
 
     /** The timed routes that end in a consumer group. */
@@ -87,7 +100,7 @@ class DeadLetterRouter {
         if (!queue.deadLetterPolicy().movesOnTimeout()) {
             return List.of();
         }
-        return (consumerGroup.isDeadLetterGroup() ? own(queue) : fromOtherQueues(queue))
+        return (consumerGroup.isDeadLetterGroup() ? own(queue) : betweenQueues(queue.deadLetterPolicy()))
                 .filter(route -> route.target().consumerGroupId() == consumerGroup.id())
                 .toList();
     }
@@ -119,9 +132,8 @@ class DeadLetterRouter {
     }
 
     /** Of the timed routes, only those that create new messages lead to another queue. */
-    private Stream<DeadLetterRoute> fromOtherQueues(Queue queue) {
-        DeadLetterPolicy policy = queue.deadLetterPolicy();
-        return policy.createsNewMessage() ? all(policy).filter(route -> endsIn(route, queue)) : Stream.empty();
+    private Stream<DeadLetterRoute> betweenQueues(DeadLetterPolicy policy) {
+        return policy.createsNewMessage() ? all(policy) : Stream.empty();
     }
 
     private static boolean endsIn(DeadLetterRoute route, Queue queue) {
@@ -136,15 +148,16 @@ class DeadLetterRouter {
 
     private Optional<List<DeadLetterRoute>> cached(DeadLetterPolicy policy) {
         return Optional.ofNullable(loaded.get(policy))
-                .filter(known -> known.changes == queues.changes())
+                .filter(known -> known.changes == queues.changes(policy))
                 .map(Loaded::routes);
     }
 
     private List<DeadLetterRoute> load(DeadLetterPolicy policy) {
-        long changes = queues.changes();
-        List<DeadLetterRoute> routes =
-                loader.withReceiveLimit(policy).stream().flatMap(this::own).toList();
-        loaded.put(policy, new Loaded(changes, routes));
+        long changes = queues.changes(policy);
+        Loaded before = loaded.get(policy);
+        List<Queue> sources = loader.withReceiveLimit(policy, before == null ? List.of() : before.sources);
+        List<DeadLetterRoute> routes = sources.stream().flatMap(this::own).toList();
+        loaded.put(policy, new Loaded(changes, sources, routes));
         return routes;
     }
 }

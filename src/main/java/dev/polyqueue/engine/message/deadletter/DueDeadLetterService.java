@@ -94,7 +94,14 @@ public class DueDeadLetterService implements MessageObserver {
      * those that another server is moving, whose target is locked, or that do not fit into the memory budget.
      */
     public CompletableFuture<Integer> moveDue(Queue queue) {
-        return router.mayHaveTimed(queue) ? moveAll(() -> router.timedTouching(queue), clocks.times()) : NONE;
+        return moveDue(List.of(queue));
+    }
+
+    /** Like {@link #moveDue(Queue)}, with one search for all the queues. */
+    public CompletableFuture<Integer> moveDue(List<Queue> queues) {
+        return queues.stream().anyMatch(router::mayHaveTimed)
+                ? moveAll(() -> router.timedTouching(queues), clocks.times())
+                : NONE;
     }
 
     /** Moves enough due messages into a consumer group for one claim, and completes with their number. */
@@ -200,7 +207,9 @@ public class DueDeadLetterService implements MessageObserver {
         alarmsByQueue.remove(queue);
         if (busy.add(queue)) {
             var unused = moveAll(
-                            () -> queues.find(queue).map(router::timedTouching).orElse(List.of()), clocks.times())
+                            () -> router.timedTouching(
+                                    queues.find(queue).stream().toList()),
+                            clocks.times())
                     .whenComplete((moved, failure) -> busy.remove(queue));
         } else {
             setAlarm(queue, 0);

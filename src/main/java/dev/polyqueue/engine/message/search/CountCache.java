@@ -13,6 +13,7 @@ import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -93,6 +94,13 @@ class CountCache {
 
     MessageCounts count(Queue queue, ConsumerGroup consumerGroup, @Nullable Channel channel) {
         return find(queue, new Key(consumerGroup.id(), channel, Scope.ALL), true).counts;
+    }
+
+    /** Counts the primary consumer groups in one transaction. */
+    List<MessageCounts> countQueues(List<Queue> queues) {
+        return transactions.call(() -> queues.stream()
+                .map(queue -> count(queue, queue.primary(), null))
+                .toList());
     }
 
     /** Never cached: an old count would hide the messages that were received since. */

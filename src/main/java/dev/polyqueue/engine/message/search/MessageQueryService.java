@@ -59,7 +59,7 @@ public class MessageQueryService {
 
     /** Returns the visible messages that a receive would find first, in the same order. */
     public List<FoundMessage> peek(Queue queue, ConsumerGroup consumerGroup, int limit) {
-        moveDueDeadLetters(queue);
+        moveDueDeadLetters(List.of(queue));
         long now = clocks.now(queue.account());
         return transactions.call(() -> repository.peek(queue, consumerGroup.id(), now, queue.expiredUntil(now), limit));
     }
@@ -82,10 +82,16 @@ public class MessageQueryService {
 
     /** The query behind {@link MessageService#counts}, which callers should use instead. */
     public List<MessageCounts> count(Queue queue, List<ConsumerGroup> consumerGroups, @Nullable Channel channel) {
-        moveDueDeadLetters(queue);
+        moveDueDeadLetters(List.of(queue));
         return consumerGroups.stream()
                 .map(consumerGroup -> counts.count(queue, consumerGroup, channel))
                 .toList();
+    }
+
+    /** The query behind {@link MessageService#countQueues}, which callers should use instead. */
+    public List<MessageCounts> countQueues(List<Queue> queues) {
+        moveDueDeadLetters(queues);
+        return counts.countQueues(queues);
     }
 
     /** The query behind {@link MessageService#countInFlight}, which callers should use instead. */
@@ -103,15 +109,15 @@ public class MessageQueryService {
 
     /** Returns the names of the channels that have messages, in code point order. */
     public List<String> channels(Queue queue, ConsumerGroup consumerGroup) {
-        moveDueDeadLetters(queue);
+        moveDueDeadLetters(List.of(queue));
         long sentAfter = queue.expiredUntil(clocks.now(queue.account()));
         return transactions.call(() -> repository.channels(queue.id(), consumerGroup.id(), sentAfter));
     }
 
     /** May wait for the writer, which could in turn be waiting for the connection that a transaction holds. */
-    private void moveDueDeadLetters(Queue queue) {
+    private void moveDueDeadLetters(List<Queue> queues) {
         Assert.state(
                 !TransactionSynchronizationManager.isActualTransactionActive(), "This read cannot join a transaction");
-        Futures.await(deadLetters.moveDue(queue));
+        Futures.await(deadLetters.moveDue(queues));
     }
 }

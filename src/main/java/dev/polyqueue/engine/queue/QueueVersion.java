@@ -1,0 +1,9 @@
+package dev.polyqueue.engine.queue;
+
+/** Identifies one state of a queue and its consumer groups, even across a restore. */
+record QueueVersion(long id, long version) {
+
+    static QueueVersion of(Queue queue) {
+        return new QueueVersion(queue.id(), queue.version());
+    }
+}
