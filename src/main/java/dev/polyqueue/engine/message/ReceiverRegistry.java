@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,6 +44,10 @@ import org.springframework.stereotype.Component;
 public final class ReceiverRegistry implements QueueListener {
 
     private static final long RECENT_MILLIS = 2_000;
+
+    /** How old a notification's message can be: longer than its transaction, plus a difference between two clocks. */
+    private static final long NOTIFIED_MILLIS = 30_000;
+
     private static final Pacing FULL_POLL_PACING =
             Pacing.times(50).atLeast(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(20));
 
@@ -57,6 +62,9 @@ public final class ReceiverRegistry implements QueueListener {
 
     /** The paused accounts, each with the number of callers that have paused it. */
     private final Map<String, Integer> paused = new ConcurrentHashMap<>();
+
+    /** The notifications since a queue's running query began, including its own. The later ones share one more query. */
+    private final Map<Long, Integer> notificationsByQueue = new ConcurrentHashMap<>();
 
     private volatile long fullPollDue = System.nanoTime();
     private volatile boolean draining;
@@ -139,10 +147,16 @@ public final class ReceiverRegistry implements QueueListener {
     private void onNotification(long queueId) {
         List<WaitList> waiting =
                 listsOf(queueId).stream().filter(list -> list.size() > 0).toList();
-        if (waiting.size() > 1) {
-            var unused = wakeThoseWithMessages(waiting, false); // if it fails, the next poll finds the messages
-        } else {
+        if (waiting.size() <= 1) {
             listsOf(queueId).forEach(WaitList::wake);
+        } else if (notificationsByQueue.merge(queueId, 1, Integer::sum) == 1) {
+            // If the query fails, the next poll finds the messages
+            var unused = wakeThoseWithMessages(waiting, now -> now - NOTIFIED_MILLIS)
+                    .whenComplete((done, failure) -> {
+                        if (Objects.requireNonNull(notificationsByQueue.remove(queueId)) > 1) {
+                            onNotification(queueId);
+                        }
+                    });
         }
     }
 
@@ -163,18 +177,20 @@ public final class ReceiverRegistry implements QueueListener {
         }
         long startedAt = System.nanoTime();
         boolean fullPoll = startedAt - fullPollDue >= 0;
-        wakeThoseWithMessages(waiting, fullPoll).thenRun(() -> {
-            if (fullPoll) {
-                fullPollDue = startedAt + FULL_POLL_PACING.pauseNanos(System.nanoTime() - startedAt);
-            }
-        });
+        wakeThoseWithMessages(waiting, now -> fullPoll ? 0 : now - RECENT_MILLIS)
+                .thenRun(() -> {
+                    if (fullPoll) {
+                        fullPollDue = startedAt + FULL_POLL_PACING.pauseNanos(System.nanoTime() - startedAt);
+                    }
+                });
     }
 
-    private CompletableFuture<?> wakeThoseWithMessages(List<WaitList> waiting, boolean fullPoll) {
+    /** @param lookBack gives the earliest visibility time to look for, from the account's current time */
+    private CompletableFuture<?> wakeThoseWithMessages(List<WaitList> waiting, LongUnaryOperator lookBack) {
         List<VisibilityWindow> windows = waiting.stream()
                 .map(list -> {
                     long now = clocks.now(list.queue().account());
-                    return list.window(fullPoll ? 0 : now - RECENT_MILLIS, now + RECENT_MILLIS);
+                    return list.window(lookBack.applyAsLong(now), now + RECENT_MILLIS);
                 })
                 .toList();
         return store.nextVisible(windows).thenAccept(next -> {

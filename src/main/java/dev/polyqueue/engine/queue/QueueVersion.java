@@ -1,6 +1,6 @@
 package dev.polyqueue.engine.queue;
 
-/** Identifies one state of a queue and its consumer groups, even across a restore. */
+/** Identifies one state of a queue and its consumer groups. */
 record QueueVersion(long id, long version) {
 
     static QueueVersion of(Queue queue) {

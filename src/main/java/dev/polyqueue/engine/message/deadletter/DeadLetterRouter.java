@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
@@ -144,6 +146,11 @@ class DeadLetterRouter {
     private Stream<DeadLetterRoute> all(DeadLetterPolicy policy) {
         return cached(policy).orElseGet(() -> load(policy)).stream()
                 .filter(route -> distribution.isReachable(route.source().id()));
+    }
+
+    @EventListener(DatabaseReplacedEvent.class)
+    void clear() {
+        loaded.clear();
     }
 
     private Optional<List<DeadLetterRoute>> cached(DeadLetterPolicy policy) {
