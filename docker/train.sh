@@ -1,18 +1,19 @@
 #!/bin/sh
 # Usage: train.sh <extracted jar> <directory>
-# Starts the server once, and saves the JVM's AOT cache and PostgreSQL's binaries in the directory for the image to use.
-# Fails if either is missing. Requires Java 25.
+# Runs the jar's training, and saves the JVM's AOT cache and PostgreSQL's binaries in the directory for the image to use.
+# Fails if either is missing, or if a request fails. Requires Java 25.
 set -eu
 
 work=$(mktemp -d)
 trap 'rm -rf "$work" || true' EXIT
 chmod 755 "$work" # if root runs this script, PostgreSQL can run as another user
 
-# Keep machine code out of the AOT cache, because the image might run on a different CPU model.
-# Java would warn of each of the hundreds of classes that it cannot cache, which is harmless
-XDG_CACHE_HOME=$work/cache java "-XX:AOTCacheOutput=$2/polyqueue.aot" -XX:+UseSerialGC -Xmx1g -Dspring.context.exit=onRefresh \
-  -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching '-Xlog:aot*=error' '-Xlog:cds*=error' \
-  -jar "$1" "--polyqueue.data-dir=$work/data"
+XDG_CACHE_HOME=$work/cache java -cp "$1" dev.polyqueue.cache.Training "$1" "$2/polyqueue.aot" "$work"
 [ -s "$2/polyqueue.aot" ] || { echo "Java did not write the AOT cache $2/polyqueue.aot" >&2; exit 1; }
-mv "$work"/data/bin/postgres-* "$2"
+
+# The server has deleted its data directory, but its cache still holds the binaries
+entry=$(echo "$work"/cache/polyqueue/entries/postgres-*-archive)
+binaries=$2/$(basename "$entry" -archive)
+mkdir "$binaries"
+tar -x --no-same-owner -f "$entry/programs.tar" -C "$binaries"
 chmod -R a+rX "$2"

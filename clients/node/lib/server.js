@@ -96,6 +96,7 @@ function containerCommand(image, name, env) {
     ...['--env', 'POLYQUEUE_DATA_DIR'], // without a value, which unsets that of the image
     ...chosenSettings({ POLYQUEUE_AWS_LENIENT: 'false', ...env }).map((setting) => `--env=${setting}`), // the image is lenient
     image,
+    '-XX:TieredStopAtLevel=1',
     ...['--polyqueue.ephemeral=true', '--server.address=0.0.0.0', `--polyqueue.port=${CONTAINER_PORT}`],
   ];
 }

@@ -63,7 +63,7 @@ describe('a server', { concurrency: 2 }, () => {
 
     assert.equal(status, 0, output);
     assert.match(output, /Polyqueue is starting a container from polyqueue:1/);
-    assert.match(log(), /polyqueue:1 --polyqueue.ephemeral=true.*\nstopped/);
+    assert.match(log(), /polyqueue:1 -XX:TieredStopAtLevel=1 --polyqueue.ephemeral=true.*\nstopped/);
   });
 
   test('in a container gets the chosen settings, and is not lenient', async (t) => {

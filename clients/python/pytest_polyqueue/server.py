@@ -116,5 +116,6 @@ def _container_command(image: str, name: str, settings: dict[str, str]) -> list[
         *("--env", "POLYQUEUE_DATA_DIR"),  # without a value, which unsets that of the image
         *(f"--env={variable}={value}" for variable, value in variables.items()),
         image,
+        "-XX:TieredStopAtLevel=1",
         *("--polyqueue.ephemeral=true", "--server.address=0.0.0.0", f"--polyqueue.port={CONTAINER_PORT}"),
     ]

@@ -223,7 +223,7 @@ def test_an_image_is_reached_at_its_published_port(project, server_log, monkeypa
 
     result.assert_outcomes(passed=1)
     assert "Polyqueue is starting a container from polyqueue:1" in result.errlines
-    assert "polyqueue:1 --polyqueue.ephemeral=true" in server_log.read_text()
+    assert "polyqueue:1 -XX:TieredStopAtLevel=1 --polyqueue.ephemeral=true" in server_log.read_text()
 
 
 def test_an_image_gets_the_chosen_settings_and_is_not_lenient(project, server_log, monkeypatch):

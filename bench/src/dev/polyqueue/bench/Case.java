@@ -20,6 +20,8 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
         SNS,
         /** Needs an API that only Polyqueue has. */
         POLYQUEUE,
+        /** Needs only SQS, but writes so much that it runs alone, without a warm-up of its own. */
+        LARGE,
         /** Changes Polyqueue's database in a way that other cases would notice, so it runs after them, alone. */
         BACKLOG
     }
@@ -59,6 +61,7 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
                     Kind.POLYQUEUE,
                     cycle(new OciApi(10), 1, 1)),
             rate("mns", "MNS", Kind.POLYQUEUE, cycle(new MnsApi(), 1, 1)),
+            rate("large", "Send, receive, delete messages of 200 kB", Kind.LARGE, cycle(SqsApi.sized(200_000), 1, 1)),
             backlog(
                     "snapshot",
                     "A million deleted under an old snapshot",

@@ -104,7 +104,7 @@ final class Client implements AutoCloseable {
     final class Connection {
 
         private final URI server;
-        private final ByteBuffer in = ByteBuffer.allocate(32_768);
+        private ByteBuffer in = ByteBuffer.allocate(32_768);
         private SocketChannel channel;
         private Consumer<Response> handler;
 
@@ -143,6 +143,9 @@ final class Client implements AutoCloseable {
         }
 
         private void read() {
+            if (!in.hasRemaining()) {
+                in = ByteBuffer.allocate(8 * in.capacity()).put(in.flip());
+            }
             try {
                 if (channel.read(in) < 0) {
                     throw new IOException("The server has closed a connection");

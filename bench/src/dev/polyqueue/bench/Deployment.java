@@ -3,6 +3,7 @@ package dev.polyqueue.bench;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
@@ -21,6 +24,7 @@ import org.springframework.util.FileSystemUtils;
 final class Deployment {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Pattern LEASED_URL = Pattern.compile("POLYQUEUE_URL=(\\S+)\n");
 
     private final Path directory;
     private final List<URI> urls = new ArrayList<>();
@@ -57,16 +61,7 @@ final class Deployment {
     ProcessHandle startServer(IntFunction<List<String>> command, Request probe) throws Exception {
         int port = freePort();
         Path log = directory.resolve("server-" + (servers.size() + 1) + ".log");
-        Process process = new ProcessBuilder(command.apply(port))
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        closeLater(() -> {
-            process.destroy();
-            if (!process.waitFor(30, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        });
+        Process process = launch(command.apply(port), log);
         URI url = URI.create("http://127.0.0.1:" + port);
         Instant deadline = Instant.now().plus(PATIENCE);
         while (!succeeds(url, probe)) {
@@ -76,6 +71,34 @@ final class Deployment {
         }
         addServer(url, process.toHandle());
         return process.toHandle();
+    }
+
+    /** Runs the jar's {@code lease} command as the test clients do, and waits until it prints its server's URL. */
+    void lease(List<String> command) throws Exception {
+        Path log = directory.resolve("lease.log");
+        Process process = launch(command, log);
+        Instant deadline = Instant.now().plus(PATIENCE);
+        Matcher url = LEASED_URL.matcher("");
+        while (!url.reset(Files.readString(log, StandardCharsets.ISO_8859_1)).find()) {
+            if (process.waitFor(50, TimeUnit.MILLISECONDS) || Instant.now().isAfter(deadline)) {
+                throw new IllegalStateException("The server does not start, see " + log);
+            }
+        }
+        addServer(URI.create(url.group(1)), process.toHandle());
+    }
+
+    private Process launch(List<String> command, Path log) throws IOException {
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        closeLater(() -> {
+            process.destroy();
+            if (!process.waitFor(30, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        });
+        return process;
     }
 
     void addServer(URI url, ProcessHandle process) {

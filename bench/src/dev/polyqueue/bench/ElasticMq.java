@@ -11,7 +11,7 @@ record ElasticMq(String name, boolean persistent) implements Contender {
 
     @Override
     public boolean runs(Case candidate) {
-        return candidate.kind() == Case.Kind.SQS;
+        return candidate.kind() == Case.Kind.SQS || candidate.kind() == Case.Kind.LARGE;
     }
 
     @Override

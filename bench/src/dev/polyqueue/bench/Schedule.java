@@ -39,7 +39,9 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
                 finish(entries);
             }
         }
-        for (Case alone : ofKind(cases, Case.Kind.BACKLOG)) {
+        List<Case> last = new ArrayList<>(ofKind(cases, Case.Kind.LARGE));
+        last.addAll(ofKind(cases, Case.Kind.BACKLOG));
+        for (Case alone : last) {
             List<Entry> entries = prepare(List.of(alone));
             if (!warm) {
                 warmUp(entries);

@@ -9,12 +9,26 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.RandomStringUtils;
 import tools.jackson.databind.JsonNode;
 
-/** The JSON protocol of SQS, with the headers of an SDK. No contender checks the signature by default. */
-record SqsApi(boolean fifo) implements Api {
+/**
+ * The JSON protocol of SQS, with the headers of an SDK. No contender checks the signature by default.
+ *
+ * @param padding is appended to each message
+ */
+record SqsApi(boolean fifo, String padding) implements Api {
 
     private static final String HEADERS = headers("sqs", "application/x-amz-json-1.0");
+
+    SqsApi(boolean fifo) {
+        this(fifo, "");
+    }
+
+    /** Pads messages to that many bytes with random letters, so that compression does not flatter a contender. */
+    static SqsApi sized(int bytes) {
+        return new SqsApi(false, RandomStringUtils.insecure().nextAlphanumeric(bytes - Message.BYTES));
+    }
 
     /** What an SDK sends to a service of AWS. */
     static String headers(String service, String contentType) {
@@ -103,7 +117,7 @@ record SqsApi(boolean fifo) implements Api {
     }
 
     private String fields(Message message) {
-        String body = "\"MessageBody\":\"" + message.body() + "\"";
+        String body = "\"MessageBody\":\"" + message.body() + padding + "\"";
         return fifo
                 ? body + ",\"MessageGroupId\":\"" + message.group() + "\",\"MessageDeduplicationId\":\""
                         + message.number() + "\""

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures how long a user waits for a server, beside ElasticMQ; see "Starts" in {@code bench/README.md}. */
-@Command(name = "starts", description = "Measure only startup times", sortOptions = false, usageHelpWidth = 120)
+@Command(
+        name = "starts",
+        description = "Measure starts and the first minute",
+        sortOptions = false,
+        usageHelpWidth = 120)
 final class Starts implements Callable<Integer> {
 
     private static final Duration PATIENCE = Duration.ofMinutes(15);
@@ -42,6 +47,15 @@ final class Starts implements Callable<Integer> {
     @Option(names = "--repetitions", paramLabel = "N", description = "Repetitions per start (${DEFAULT-VALUE})")
     private int repetitions = 3;
 
+    @Option(names = "--first-minute", description = "Measure only the first minute")
+    private boolean onlyFirstMinute;
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "DIRECTORY",
+            description = "Another built checkout, whose first minute is measured too")
+    private Path baseline;
+
     @Option(
             names = "--python",
             paramLabel = "PROGRAM",
@@ -51,7 +65,7 @@ final class Starts implements Callable<Integer> {
     @Option(
             names = "--image-java",
             paramLabel = "DIRECTORY",
-            description = "Java 25, to run the image's entry point if there is no Docker. By default this Java")
+            description = "Java 25, to run the image's entry point without Docker. By default this Java")
     private Path imageJava = Runtime.version().feature() >= 25 ? JAVA_HOME : null;
 
     @Option(
@@ -78,11 +92,89 @@ final class Starts implements Callable<Integer> {
         work = out.resolve("starts").toAbsolutePath();
         FileSystemUtils.deleteRecursively(work);
         Files.writeString(Files.createDirectories(work).resolve("test_one.py"), TEST);
-        if (!succeeds(List.of(python, "-c", "import pytest, boto3"))) {
+        if (!onlyFirstMinute && !succeeds(List.of(python, "-c", "import pytest, boto3"))) {
             throw new IllegalArgumentException(python + " lacks pytest or boto3. Name another with --python");
         }
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopServers));
-        prepareImage();
+        String markdown = "# Starts\n\n" + Benchmark.machine() + "\n\n" + measureFirstMinute();
+        if (!onlyFirstMinute) {
+            markdown += "\n" + measureStarts();
+        }
+        Files.writeString(out.resolve("starts.md"), markdown);
+        System.out.println(markdown);
+        Benchmark.log("Wrote starts.md to " + out);
+        return 0;
+    }
+
+    private String measureFirstMinute() throws Exception {
+        Map<String, Start> servers = new LinkedHashMap<>();
+        servers.put("ElasticMQ", new ElasticMq(Benchmark.PEER, false)::start);
+        addServers(servers, "", Path.of("").toAbsolutePath(), work);
+        if (imageJava == null) {
+            Benchmark.log("The first minute of the image is left out: it needs --image-java");
+        } else {
+            servers.put("The image as a throwaway container", entryPoint(work, "-XX:TieredStopAtLevel=1"));
+        }
+        if (baseline != null) {
+            addServers(servers, " (baseline)", baseline.toAbsolutePath(), work.resolve("baseline"));
+        }
+        FirstMinute results = new FirstMinute();
+        List<String> order = new ArrayList<>(servers.keySet());
+        for (int i = 0; i < repetitions; i++) {
+            for (String name : order) {
+                running = new Deployment(work.resolve("server"));
+                long begin = System.nanoTime();
+                servers.get(name).run(running);
+                results.runTests(name, running, begin);
+                stopRunning();
+            }
+            Collections.rotate(order, 1);
+        }
+        return results.markdown();
+    }
+
+    /** Prepares a checkout's caches in the directory, and adds the ways to start its server. */
+    private void addServers(Map<String, Start> servers, String suffix, Path checkout, Path directory) throws Exception {
+        Path jar = checkout.resolve("target/polyqueue.jar");
+        Path cache = directory.resolve("warm-cache");
+        List<String> variables = List.of("XDG_CACHE_HOME=" + cache, "POLYQUEUE_EPHEMERAL=true");
+        List<String> lease = isolated(
+                variables, List.of(java(JAVA_HOME), "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), "lease"));
+        Benchmark.log("Filling the clients' cache" + suffix);
+        running = new Deployment(work.resolve("server"));
+        running.lease(lease);
+        awaitClassArchive(cache);
+        stopRunning();
+
+        List<String> plain = isolated(variables.subList(0, 1), List.of(java(JAVA_HOME), "-jar", jar.toString()));
+        servers.put(
+                "`java -jar`" + suffix,
+                deployment -> deployment.startServer(port -> server(plain, deployment, port), Polyqueue.READINESS));
+        servers.put("The clients' server with a warm cache" + suffix, deployment -> deployment.lease(lease));
+        if (imageJava != null) {
+            Benchmark.log("Preparing the image's files" + suffix);
+            prepareImageFiles(checkout, directory.resolve("image"));
+            servers.put("The image" + suffix, entryPoint(directory));
+        }
+    }
+
+    /** Starts the image's entry point without a container. */
+    private Start entryPoint(Path directory, String... options) {
+        List<String> program = new ArrayList<>(List.of(options));
+        program.add(0, directory.resolve("image/docker-entrypoint.sh").toString());
+        // A container has no cache, and the deployment's data is deleted after each start
+        return deployment -> deployment.startServer(
+                port -> onImageJava(deployment.data().resolve("cache"), server(program, deployment, port)),
+                Polyqueue.READINESS);
+    }
+
+    private String measureStarts() throws Exception {
+        hasDocker = succeeds(List.of("docker", "info"));
+        if (hasDocker) {
+            Benchmark.log("Building the image");
+            String checkout = Path.of("").toAbsolutePath().toString();
+            run(List.of("docker", "build", "--tag", IMAGE, checkout));
+        }
         for (int i = 0; i < repetitions; i++) {
             measureServer(ELASTICMQ, deployment -> {
                 new ElasticMq(Benchmark.PEER, false).start(deployment);
@@ -92,17 +184,13 @@ final class Starts implements Callable<Integer> {
             measureJar();
             measureImage();
         }
-        String markdown = markdown();
-        Files.writeString(out.resolve("starts.md"), markdown);
-        System.out.println(markdown);
-        Benchmark.log("Wrote starts.md to " + out);
-        return 0;
+        return markdown();
     }
 
     private void measurePytest() throws Exception {
         FileSystemUtils.deleteRecursively(cache());
         measureTest("One pytest test, the first ever");
-        awaitClassArchive();
+        awaitClassArchive(cache());
         measureTest("One pytest test, with a kept server");
         stopKeptServers();
         measureTest("One pytest test, with a warm cache but no kept server");
@@ -129,47 +217,22 @@ final class Starts implements Callable<Integer> {
             measureServer(
                     "The image, until healthy", deployment -> deployment.startServer(command, Polyqueue.READINESS));
         } else if (imageJava != null) {
-            FileSystemUtils.deleteRecursively(cache()); // a container has none
-            List<String> entryPoint =
-                    List.of(work.resolve("image/docker-entrypoint.sh").toString());
             measureServer(
                     "The image's entry point and files without a container, on its Java, until healthy",
-                    deployment -> deployment.startServer(
-                            port -> onImageJava(server(entryPoint, deployment, port)), Polyqueue.READINESS));
+                    entryPoint(work));
         }
     }
 
-    /** Builds the image or, without Docker, the directory that it has as /opt/polyqueue. */
-    private void prepareImage() throws Exception {
-        hasDocker = succeeds(List.of("docker", "info"));
-        if (hasDocker) {
-            Benchmark.log("Building the image");
-            run(List.of(
-                    "docker",
-                    "build",
-                    "--tag",
-                    IMAGE,
-                    Path.of("").toAbsolutePath().toString()));
-        } else if (imageJava != null) {
-            Benchmark.log("Preparing the image's files");
-            Path image = work.resolve("image");
-            run(List.of(
-                    java(imageJava),
-                    "-Djarmode=tools",
-                    "-jar",
-                    JAR.toString(),
-                    "extract",
-                    "--destination",
-                    image.toString()));
-            Files.copy(
-                    Path.of("docker", "docker-entrypoint.sh"),
-                    image.resolve("docker-entrypoint.sh"),
-                    StandardCopyOption.COPY_ATTRIBUTES);
-            String train = Path.of("docker", "train.sh").toAbsolutePath().toString();
-            run(onImageJava(List.of(train, image.resolve("polyqueue.jar").toString(), image.toString())));
-        } else {
-            Benchmark.log("The image is left out: it needs Docker or --image-java");
-        }
+    /** Builds the directory that a checkout's image has as /opt/polyqueue. */
+    private void prepareImageFiles(Path checkout, Path image) throws Exception {
+        String jar = checkout.resolve("target/polyqueue.jar").toString();
+        run(List.of(java(imageJava), "-Djarmode=tools", "-jar", jar, "extract", "--destination", image.toString()));
+        Files.copy(
+                checkout.resolve("docker/docker-entrypoint.sh"),
+                image.resolve("docker-entrypoint.sh"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        String train = checkout.resolve("docker/train.sh").toString();
+        run(onImageJava(cache(), List.of(train, image.resolve("polyqueue.jar").toString(), image.toString())));
     }
 
     private void measureServer(String name, Start start) throws Exception {
@@ -177,6 +240,10 @@ final class Starts implements Callable<Integer> {
         long begin = System.nanoTime();
         start.run(running);
         record(name, begin);
+        stopRunning();
+    }
+
+    private void stopRunning() {
         running.stop();
         running = null;
     }
@@ -198,8 +265,8 @@ final class Starts implements Callable<Integer> {
     }
 
     /** The first run leaves a background process, which must not compete with the next measurement. */
-    private void awaitClassArchive() throws Exception {
-        File entries = cache().resolve("polyqueue/entries").toFile();
+    private void awaitClassArchive(Path cache) throws Exception {
+        File entries = cache.resolve("polyqueue/entries").toFile();
         Instant deadline = Instant.now().plus(PATIENCE);
         while (entries.list((directory, name) -> name.matches("classes-[0-9a-f-]+")).length == 0) {
             if (Instant.now().isAfter(deadline)) {
@@ -226,7 +293,7 @@ final class Starts implements Callable<Integer> {
     }
 
     private String markdown() {
-        StringBuilder table = new StringBuilder("# Starts\n\n" + Benchmark.machine() + "\n\n");
+        StringBuilder table = new StringBuilder("## Until a server is ready\n\n");
         table.append("| Start | Seconds, median of %d | Range | Ratio to ElasticMQ |\n".formatted(repetitions));
         table.append("| --- | --: | --: | --: |\n");
         double peer = median(seconds.get(ELASTICMQ));
@@ -239,7 +306,7 @@ final class Starts implements Callable<Integer> {
         return table.toString();
     }
 
-    private static double median(List<Double> values) {
+    static double median(List<Double> values) {
         List<Double> sorted = values.stream().sorted().toList();
         return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
@@ -257,9 +324,9 @@ final class Starts implements Callable<Integer> {
         return Stream.concat(program.stream(), settings.stream()).toList();
     }
 
-    private List<String> onImageJava(List<String> command) {
-        return isolated(
-                List.of("PATH=" + imageJava.toAbsolutePath().resolve("bin") + ":" + System.getenv("PATH")), command);
+    private List<String> onImageJava(Path cache, List<String> command) {
+        String path = imageJava.toAbsolutePath().resolve("bin") + ":" + System.getenv("PATH");
+        return isolated(List.of("PATH=" + path, "XDG_CACHE_HOME=" + cache), command);
     }
 
     /** Gives a command this Java and a cache of its own, and hides the variables that would choose another server. */

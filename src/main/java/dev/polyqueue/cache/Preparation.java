@@ -1,13 +1,8 @@
 package dev.polyqueue.cache;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class Preparation {
 
     private static final String UNTIL_END_OF_INPUT = "--until-end-of-input";
-    private static final String READY = "POLYQUEUE_URL=";
     private static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
     private static final Duration MAX_DURATION = Duration.ofMinutes(20);
     private static final Duration MAX_STOP = Duration.ofSeconds(5);
@@ -131,54 +125,10 @@ final class Preparation {
      * training is not repeated on every run.
      */
     private void train(Path extracted, Path archive) throws IOException {
-        List<String> command = java(optionsToCreate(archive));
         Path files = createTemporaryDirectory();
-        command.addAll(List.of("-Djava.io.tmpdir=" + files, "-jar", extracted.toString()));
-        command.addAll(List.of("--polyqueue.ephemeral=true", "--spring.config.location=classpath:/"));
-        Process server = launch(builder(command, cache).redirectOutput(Redirect.PIPE));
-        try (BufferedReader output = server.inputReader()) {
-            for (String line = output.readLine(); line != null; line = output.readLine()) {
-                if (line.startsWith(READY)) {
-                    exercise(line.substring(READY.length()));
-                    server.getOutputStream().close(); // ends the server, whose JVM then writes the archive
-                }
-            }
-        }
-        awaitSuccess(server);
+        ProcessBuilder server = builder(Training.command(extracted, archive, files), cache);
+        Training.run(launch(server.redirectOutput(Redirect.PIPE)), line -> {});
         FileTrees.delete(files);
-    }
-
-    /** Keeps machine code out of the AOT cache, because a CI service may restore it on a different CPU model. */
-    private static List<String> optionsToCreate(Path archive) {
-        return CachedJar.HAS_AOT_CACHE
-                ? List.of(
-                        "-XX:AOTCacheOutput=" + archive,
-                        "-XX:+IgnoreUnrecognizedVMOptions",
-                        "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:-AOTAdapterCaching")
-                : List.of("-XX:ArchiveClassesAtExit=" + archive);
-    }
-
-    /** Makes the server load the classes that the first requests of a test need. */
-    private static void exercise(String url) {
-        String queue = "\"QueueUrl\": \"" + url + "/000000000000/training\"";
-        callSqs(url, "CreateQueue", "\"QueueName\": \"training\"");
-        callSqs(url, "SendMessage", queue + ", \"MessageBody\": \"training\"");
-        callSqs(url, "ReceiveMessage", queue);
-        callSqs(url, "DeleteQueue", queue);
-    }
-
-    private static void callSqs(String url, String action, String members) {
-        try {
-            HttpURLConnection call = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-            call.setRequestProperty("Content-Type", "application/x-amz-json-1.0");
-            call.setRequestProperty("X-Amz-Target", "AmazonSQS." + action);
-            call.setDoOutput(true);
-            call.getOutputStream().write(("{" + members + "}").getBytes(StandardCharsets.UTF_8));
-            call.getInputStream().close();
-        } catch (IOException e) {
-            UserCache.failed(e); // the archive is still useful without these classes
-        }
     }
 
     private synchronized Process launch(ProcessBuilder builder) throws IOException {

@@ -33,9 +33,6 @@ final class LeaseCommand {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration CLEAN_TIMEOUT = Duration.ofMinutes(1);
 
-    /** The first option shortens the start. The second keeps a killed JVM from leaving a file. */
-    private static final List<String> JVM_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
-
     private final RunVariables variables;
     private final Duration keepTime;
     private final Path jar;
@@ -208,7 +205,7 @@ final class LeaseCommand {
     }
 
     private List<String> command(Path directory, String... properties) {
-        List<String> options = new ArrayList<>(JVM_OPTIONS);
+        List<String> options = jvmOptions(Runtime.version().feature());
         if (!variables.hasGarbageCollectorOption()) { // Java refuses to start with two
             options.add("-XX:+UseSerialGC");
         }
@@ -219,6 +216,16 @@ final class LeaseCommand {
         command.add("--spring.config.location=classpath:/"); // not the tested application's properties
         command.addAll(List.of("--server.address=127.0.0.1", "--server.port=0")); // whatever JAVA_TOOL_OPTIONS says
         return command;
+    }
+
+    /** Tunes the server for its first minute, and returns a mutable list. */
+    static List<String> jvmOptions(int javaVersion) {
+        List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
+        if (javaVersion < 25) { // from then on, the profiles in the AOT cache have the same effect
+            options.add("-XX:CompileThresholdScaling=0.1");
+        }
+        options.add("-XX:-UsePerfData"); // a killed JVM would leave the file behind
+        return options;
     }
 
     private static ProcessBuilder builder(List<String> command, Map<String, String> environment) {

@@ -6,7 +6,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.ContainerState;
@@ -32,6 +35,9 @@ import org.testcontainers.utility.MountableFile;
  *
  * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")}. All data is
  * lost when the container is stopped.
+ *
+ * <p>The server uses only Java's quick compiler, which suits short test runs. For a load test, add
+ * {@code withEnv("JAVA_OPTS", "-XX:TieredStopAtLevel=4")}.
  */
 public final class PolyqueueContainer extends GenericContainer<PolyqueueContainer> {
 
@@ -39,6 +45,7 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     private static final int PORT = 9324;
     private static final Duration MAX_START = Duration.ofMinutes(3);
     private static final String QUEUES = "POLYQUEUE_QUEUES";
+    private static final String COMPILER_OPTION = "-XX:TieredStopAtLevel=";
     private static final int READABLE_BY_ALL = 0644;
 
     private int queueFiles;
@@ -83,6 +90,16 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
                         "The queue file " + name + " is neither on the class path nor at " + file);
             }
             return MountableFile.forHostPath(file, READABLE_BY_ALL);
+        }
+    }
+
+    /** Adds the quick compiler just before the start, so that the user's command and variables cannot displace it. */
+    @Override
+    protected void configure() {
+        List<String> command = new ArrayList<>(List.of(getCommandParts()));
+        if (Stream.concat(command.stream(), getEnv().stream()).noneMatch(text -> text.contains(COMPILER_OPTION))) {
+            command.add(0, COMPILER_OPTION + 1);
+            setCommand(command.toArray(String[]::new));
         }
     }
 
