@@ -1,6 +1,6 @@
 #!/bin/sh
 # Usage: train.sh <extracted jar> <directory>
-# Runs the jar's training, and saves the JVM's AOT cache and PostgreSQL's binaries in the directory for the image to use.
+# Runs the jar's training, and saves the JVM's AOT cache and PostgreSQL's binaries in the directory for the image.
 # Fails if either is missing, or if a request fails. Requires Java 25.
 set -eu
 
