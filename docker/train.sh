@@ -8,7 +8,8 @@ work=$(mktemp -d)
 trap 'rm -rf "$work" || true' EXIT
 chmod 755 "$work" # if root runs this script, PostgreSQL can run as another user
 
-XDG_CACHE_HOME=$work/cache java -cp "$1" dev.polyqueue.cache.Training "$1" "$2/polyqueue.aot" "$work"
+XDG_CACHE_HOME=$work/cache java -cp "$1" dev.polyqueue.cache.Training "$1" "$2/polyqueue.aot" "$work" \
+  >"$work/log" || { cat "$work/log" >&2; exit 1; }
 [ -s "$2/polyqueue.aot" ] || { echo "Java did not write the AOT cache $2/polyqueue.aot" >&2; exit 1; }
 
 # The server has deleted its data directory, but its cache still holds the binaries
