@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,10 @@ class DenseBodiesIT {
         routes = Route.allOf(TestServer.shared()).stream()
                 .filter(Route::takesBody)
                 .filter(route -> !route.request().method().matches("GET|HEAD"))
+                // Spring's order varies. A kind's first route stands for it, and the shortest names nothing missing
+                .sorted(Comparator.comparingInt(
+                                (Route route) -> route.request().target().length())
+                        .thenComparing(Route::toString))
                 .toList();
         port = URI.create(server.awaitReady().url()).getPort();
 
