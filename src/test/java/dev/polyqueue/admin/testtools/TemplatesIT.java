@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ClassPathResource;
 import software.amazon.awssdk.services.sns.SnsClient;
 import tools.jackson.databind.JsonNode;
@@ -289,5 +290,26 @@ class TemplatesIT {
                 .as("%s", account)
                 .extracting(subscription -> subscription.endpoint())
                 .containsExactly("arn:aws:firehose:us-east-1:" + tools.number + ":deliverystream/Stream");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"arn:aws:s3:::archive", "!GetAtt Orders.Arn", "archive"})
+    void aFirehoseSubscriptionWithAnotherKindOfEndpointIsRefused(String endpoint) {
+        Reply refused = declare("""
+                Resources:
+                  Orders: {Type: AWS::SQS::Queue}
+                  Events: {Type: AWS::SNS::Topic}
+                  Archive:
+                    Type: AWS::SNS::Subscription
+                    Properties:
+                      TopicArn: !Ref Events
+                      Protocol: firehose
+                      Endpoint: %s
+                      SubscriptionRoleArn: arn:aws:iam::123456789012:role/sns
+                """.formatted(endpoint), Map.of());
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.toString()).contains("template.yaml:", "Endpoint");
+        assertThat(sns.listTopics().topics()).isEmpty();
     }
 }

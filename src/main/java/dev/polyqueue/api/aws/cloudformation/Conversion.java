@@ -279,9 +279,10 @@ final class Conversion {
         }
         Value address = resolver.resolve(endpoint);
         if (address != null) {
-            if (protocol.equalsIgnoreCase("firehose") && !Value.text(address).contains(":deliverystream/")) {
+            boolean isStandIn = attempt(() -> exact.resolve(endpoint)).isPresent();
+            if (isStandIn && !Value.text(address).contains(":deliverystream/")) {
                 warnings.add(location, "skipping a subscription because its delivery stream's ARN is unknown");
-                return; // a stand-in for a nested stack's or a custom resource's output
+                return; // as for a nested stack's or a custom resource's output
             }
             keys.put("Endpoint", address);
             if (protocol.equalsIgnoreCase("lambda") && functions.containsKey(functionName(address))) {
