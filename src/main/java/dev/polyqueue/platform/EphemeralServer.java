@@ -61,8 +61,8 @@ public final class EphemeralServer implements ApplicationContextInitializer<Conf
             return; // a kept server reports its URL with each lease, and exits when idle
         }
         context.addApplicationListener(event -> {
-            if (event instanceof ApplicationReadyEvent) { // Not earlier, because aborting the startup would leave files
-                // behind
+            // Not earlier, because aborting the startup would leave files behind
+            if (event instanceof ApplicationReadyEvent) {
                 printUrl(environment);
                 Thread watcher = new Thread(EphemeralServer::exitAtEndOfInput, "standard-input");
                 watcher.setDaemon(true);

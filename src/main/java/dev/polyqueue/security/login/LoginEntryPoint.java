@@ -33,8 +33,8 @@ final class LoginEntryPoint implements AuthenticationEntryPoint {
             new DefaultRedirectStrategy().sendRedirect(request, response, LoginPaths.PAGE);
             return;
         }
-        if (!hasLoginPage || !isFromScript(request)) { // Not for a page's scripts, because the browser would open its
-            // own login dialog
+        // A page's scripts get no challenge, because the browser would open its own login dialog
+        if (!hasLoginPage || !isFromScript(request)) {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Polyqueue\", charset=\"UTF-8\"");
         }
         Problem report = failure instanceof BadCredentialsException
