@@ -59,7 +59,7 @@
     <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler. Spring Boot's metrics
          keep soft references to stopped servers, which would fill the heap -->
     <argLine>
-      -Xms1g -Xmx1500m -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
+      -Xms1g -Xmx2500m -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
       -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djdk.httpclient.allowRestrictedHeaders=host
       "-Duser.home=${test.home}" -Dtest.hide-variables

@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tests of the clients for pytest and Node, and compares their texts with those of the Java client. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Order(1)
 @Slow
 class OtherLanguagesIT {
 

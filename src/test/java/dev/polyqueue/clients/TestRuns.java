@@ -117,7 +117,7 @@ final class TestRuns {
         environment.remove("CI");
         environment.put("XDG_CACHE_HOME", cache.toString());
         environment.put("LOCALAPPDATA", cache.toString());
-        environment.put("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temporary);
+        environment.put("JDK_JAVA_OPTIONS", ThinJar.QUICK_START + " -Djava.io.tmpdir=" + temporary);
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("POLYQUEUE_JAR", jar.toString());
         environment.put("POLYQUEUE_PORT", "which the server must not inherit");

@@ -63,7 +63,8 @@ public final class Browser implements AutoCloseable {
     }
 
     private static ChromeDriver launch() {
-        Optional<Path> chromium = program("chromium", "chromium-browser", "google-chrome");
+        // The headless shell needs little more than half the processor time
+        Optional<Path> chromium = program("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
         Optional<Path> chromedriver = program("chromedriver");
         assumeTrue(
                 chromium.isPresent() && chromedriver.isPresent(),
@@ -80,6 +81,7 @@ public final class Browser implements AutoCloseable {
                         "--disable-quic",
                         "--disable-dev-shm-usage",
                         "--no-first-run",
+                        "--accept-lang=en-US", // unlike any user's browser, the headless shell has no default
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 public final class ThinJar {
 
+    /** These make it start sooner. Servers that the launcher starts inherit them from {@code JDK_JAVA_OPTIONS}. */
+    public static final String QUICK_START = String.join(" ", ServerProcess.QUICK_START);
+
     private ThinJar() {}
 
     /** Leaves the stream open. */

@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,6 +51,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * {@code largest-values.yaml}. Springdoc generates the documents from the controllers, except those of SQS and SNS,
  * which are compared with them here.
  */
+@Order(1)
 @Slow
 class LargestValuesIT {
 

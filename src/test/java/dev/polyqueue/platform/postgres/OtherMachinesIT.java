@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts the server with the bundled PostgreSQL on imitations of machines that differ from a developer's. */
+@Order(1)
 @Slow
 @EnabledOnOs(OS.LINUX)
 class OtherMachinesIT {
@@ -60,7 +62,8 @@ class OtherMachinesIT {
                 localedef -f ISO-8859-1 -i en_US "$DIR/latin1"
                 name=$DIR/$(printf 'J\\366rg')
                 mkdir "$name"
-                export XDG_CACHE_HOME=$name LOCPATH=$DIR LC_ALL=latin1 JDK_JAVA_OPTIONS=-Djava.io.tmpdir=$name
+                export XDG_CACHE_HOME=$name LOCPATH=$DIR LC_ALL=latin1
+                JDK_JAVA_OPTIONS+=" -Djava.io.tmpdir=$name"
                 [ "$(locale charmap)" = ISO-8859-1 ]
                 exec env POLYQUEUE_EPHEMERAL=true "$@" lease
                 """)).contains(READY);
@@ -117,8 +120,8 @@ class OtherMachinesIT {
                 TestEnvironment.process(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("POLYQUEUE_PORT", "0");
         builder.environment().put("DIR", directory.toString());
-        builder.environment()
-                .put("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")));
+        Path temporary = Files.createDirectory(directory.resolve("tmp"));
+        builder.environment().put("JDK_JAVA_OPTIONS", ThinJar.QUICK_START + " -Djava.io.tmpdir=" + temporary);
         server = builder.start();
         await().atMost(4, MINUTES)
                 .until(() -> !server.isAlive()

@@ -32,17 +32,23 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks, {@code awaitIdle} and faults on a queue with consumer groups, through the Java client. */
-@Order(1)
 class GroupTestToolsIT {
 
     private static final String PRIMARY = "Primary Consumer Group";
 
-    private final String url = TestServer.shared().url();
+    private static final String url = TestServer.shared().url();
+    private static final ChangingCaller caller = new ChangingCaller();
+
+    // Shared, because each new client takes seconds to verify the signature of the SDK's jar
+    private static final QueueClient data = Clients.data(url, caller);
+    private static final QueueAdminClient admin = Clients.admin(url, caller);
+
     private final Polyqueue polyqueue = Polyqueue.createAccount(URI.create(url), """
             oci:
               compartmentId: shop
@@ -59,13 +65,20 @@ class GroupTestToolsIT {
                 - displayName: invoices
                   capabilities: [{type: CONSUMER_GROUPS, primaryConsumerGroupDisplayName: audit}]
             """);
-    private final QueueClient data = Clients.data(url, Clients.caller(polyqueue.tenancyId()));
-    private final QueueAdminClient admin = Clients.admin(url, Clients.caller(polyqueue.tenancyId()));
     private final TestQueue orders = new TestQueue(data, polyqueue.queueId("orders"));
+
+    @BeforeEach
+    void useAccount() {
+        caller.moveTo(polyqueue.tenancyId());
+    }
 
     @AfterEach
     void deleteAccount() {
         polyqueue.deleteAccount();
+    }
+
+    @AfterAll
+    static void closeClients() {
         data.close();
         admin.close();
     }
