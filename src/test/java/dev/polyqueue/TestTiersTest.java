@@ -17,6 +17,7 @@ import dev.polyqueue.testing.Sample;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -101,6 +102,25 @@ class TestTiersTest {
                         .map(JavaClass::getSimpleName))
                 .as("Use TestEnvironment.process instead of new ProcessBuilder")
                 .containsExactly("TestEnvironment");
+    }
+
+    /** Each client has its own threads and connections, and by default waits forever. */
+    @Test
+    void onlyTestsWithSpecialNeedsBuildAnHttpClient() {
+        assertThat(TESTS.stream()
+                        .filter(type -> !type.getPackageName().startsWith(PolyqueueTest.class.getPackageName()))
+                        .filter(type -> type.getMethodCallsFromSelf().stream()
+                                .anyMatch(call -> call.getTargetOwner().isEquivalentTo(HttpClient.class)
+                                        && call.getName().matches("newHttpClient|newBuilder")))
+                        .map(type -> outermost(type).getSimpleName()))
+                .as("Use Http instead of building an HttpClient")
+                .containsOnly(
+                        "Http",
+                        "AbandonedConnectionsIT", // TLS, and new connections
+                        "MisbehavingClientsIT", // TLS, and HTTP/2
+                        "OidcOutageIT", // cookies
+                        "SwaggerUiIT", // redirects
+                        "TlsIT");
     }
 
     private static Stream<String> violations(JavaClass test) {

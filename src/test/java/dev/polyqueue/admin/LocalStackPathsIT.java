@@ -2,14 +2,10 @@ package dev.polyqueue.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,10 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** The responses that scripts expect when they wait for LocalStack. */
 class LocalStackPathsIT {
 
-    private final HttpClient http = HttpClient.newHttpClient();
-
     @Test
-    void theLocalStackHealthEndpointReportsItsServicesAsRunning() throws Exception {
+    void theLocalStackHealthEndpointReportsItsServicesAsRunning() {
         HttpResponse<String> answer = send("GET", "/_localstack/health");
 
         assertThat(answer.statusCode()).isEqualTo(200);
@@ -37,7 +31,7 @@ class LocalStackPathsIT {
     }
 
     @Test
-    void theLocalStackInitEndpointReportsACompletedStart() throws Exception {
+    void theLocalStackInitEndpointReportsACompletedStart() {
         assertThat(send("GET", "/_localstack/init/ready").body())
                 .contains("\"completed\": true")
                 .contains("\"scripts\": []");
@@ -49,7 +43,7 @@ class LocalStackPathsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"/_localstack/health", "/_localstack/init", "/_localstack/init/ready"})
-    void localStackEndpointsAnswerHeadRequests(String path) throws Exception {
+    void localStackEndpointsAnswerHeadRequests(String path) {
         HttpResponse<String> answer = send("HEAD", path);
 
         assertThat(answer.statusCode()).isEqualTo(200);
@@ -57,18 +51,13 @@ class LocalStackPathsIT {
     }
 
     @Test
-    void otherLocalStackPathsAndMethodsAreRefused() throws Exception {
+    void otherLocalStackPathsAndMethodsAreRefused() {
         assertThat(send("GET", "/_localstack/plugins").statusCode()).isEqualTo(404);
         assertThat(send("GET", "/_localstack/init/other").statusCode()).isEqualTo(404);
         assertThat(send("POST", "/_localstack/health").statusCode()).isEqualTo(405);
     }
 
-    private HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
-        URI uri = URI.create(TestServer.shared().url() + path);
-        return http.send(
-                HttpRequest.newBuilder(uri)
-                        .method(method, BodyPublishers.noBody())
-                        .build(),
-                BodyHandlers.ofString());
+    private HttpResponse<String> send(String method, String path) {
+        return Http.send(Http.request(TestServer.shared().url() + path).method(method, BodyPublishers.noBody()));
     }
 }

@@ -12,6 +12,7 @@ import dev.polyqueue.cache.UserCache;
 import dev.polyqueue.clients.TestRuns.Client;
 import dev.polyqueue.clients.TestRuns.Run;
 import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
@@ -21,11 +22,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -90,9 +89,6 @@ class KeptServerIT {
             "fifo_deduplication",
             "receive_attempt");
 
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
     @TempDir
     static Path directory;
 
@@ -145,7 +141,7 @@ class KeptServerIT {
 
         assertThat(second.hasStartedAServer()).isFalse();
         assertNoTraces(second.url());
-        assertThatThrownBy(() -> get(first.url(), "queues")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> get(first.url(), "queues")).hasCauseInstanceOf(IOException.class);
         second.finish();
     }
 
@@ -173,14 +169,8 @@ class KeptServerIT {
     void aCheckThatOutlastsARunDoesNotMoveTheClockOfTheNext() throws Exception {
         Run first = lease(Map.of());
         String check = "{'queue': 'orders', 'wait': '60s', 'processingTime': '10ms'}";
-        var unused = HTTP.sendAsync(
-                request(
-                                first.url() + "/_polyqueue/clock/advance-until-dead-lettered",
-                                "POST",
-                                "application/json",
-                                check)
-                        .build(),
-                BodyHandlers.discarding());
+        var unused = Http.sendAsync(request(
+                first.url() + "/_polyqueue/clock/advance-until-dead-lettered", "POST", "application/json", check));
         get(first.url(), "queues");
         first.finish();
 
@@ -572,7 +562,7 @@ class KeptServerIT {
     }
 
     /** Leaves things in the default accounts and in another one, none of which a client deletes. */
-    private static void leaveTraces(String url) throws Exception {
+    private static void leaveTraces(String url) {
         String queues = "{'queues': '{sqs: {queues: [{name: stale}]}, sns: {topics: [{name: stale}]},"
                 + " lambda: {functions: [{name: stale, endpoint: http://localhost:9,"
                 + " triggers: [{queue: stale, Enabled: false}]}]},"
@@ -587,37 +577,37 @@ class KeptServerIT {
         call(url, "POST", "faults", "{'action': 'SendMessage', 'queue': 'stale', 'error': true}");
     }
 
-    private static void assertTraces(String url) throws Exception {
+    private static void assertTraces(String url) {
         for (String view : VIEWS) {
             assertThat(get(url, view)).as(view).containsAnyOf(STALE, OTHER_ACCOUNT);
         }
     }
 
-    private static void assertNoTraces(String url) throws Exception {
+    private static void assertNoTraces(String url) {
         for (String view : VIEWS) {
             assertThat(get(url, view)).as(view).doesNotContain(STALE, OTHER_ACCOUNT);
         }
         sqs(url, "CreateQueue", "{'QueueName': 'deleted'}");
     }
 
-    private static String get(String url, String path) throws Exception {
+    private static String get(String url, String path) {
         return call(url, "GET", path, "");
     }
 
-    private static String call(String url, String method, String path, String json) throws Exception {
+    private static String call(String url, String method, String path, String json) {
         return send(request(url + "/_polyqueue/" + path, method, "application/json", json));
     }
 
-    private static void sns(String url, String form) throws Exception {
+    private static void sns(String url, String form) {
         send(request(url, "POST", "application/x-www-form-urlencoded", form + "&Version=2010-03-31"));
     }
 
-    private static void sqs(String url, String action, String json) throws Exception {
+    private static void sqs(String url, String action, String json) {
         send(sqsRequest(url, action, json));
     }
 
     private static CompletableFuture<?> sqsAsync(String url, String action, String json) {
-        return HTTP.sendAsync(sqsRequest(url, action, json).build(), BodyHandlers.discarding());
+        return Http.sendAsync(sqsRequest(url, action, json));
     }
 
     private static HttpRequest.Builder sqsRequest(String url, String action, String json) {
@@ -626,16 +616,15 @@ class KeptServerIT {
     }
 
     private static HttpRequest.Builder request(String url, String method, String type, String body) {
-        return HttpRequest.newBuilder(URI.create(url))
-                .timeout(PATIENCE)
+        return Http.request(url)
                 .header("Content-Type", type)
                 .method(
                         method,
                         body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body.replace('\'', '"')));
     }
 
-    private static String send(HttpRequest.Builder request) throws Exception {
-        HttpResponse<String> response = HTTP.send(request.build(), BodyHandlers.ofString());
+    private static String send(HttpRequest.Builder request) {
+        HttpResponse<String> response = Http.send(request);
         assertThat(response.statusCode())
                 .as("%s: %s", response.uri(), response.body())
                 .isBetween(200, 299);

@@ -11,12 +11,10 @@ import com.oracle.bmc.queue.QueueClient;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testcontainers.PolyqueueContainer;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -112,7 +110,7 @@ class PolyqueueContainerIT {
     }
 
     @Test
-    void theContainerAppliesEnvironmentVariablesAndStopsWhenClosed() throws Exception {
+    void theContainerAppliesEnvironmentVariablesAndStopsWhenClosed() {
         URI endpoint;
         try (PolyqueueContainer polyqueue = new PolyqueueContainer().withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")) {
             polyqueue.start();
@@ -120,15 +118,14 @@ class PolyqueueContainerIT {
             assertThat(created(endpoint)).contains("/123456789012/settings");
         }
         URI closed = endpoint;
-        assertThatThrownBy(() -> created(closed)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> created(closed)).hasCauseInstanceOf(IOException.class);
     }
 
-    private static String created(URI endpoint) throws Exception {
+    private static String created(URI endpoint) {
         return get(endpoint.resolve("/?Action=CreateQueue&QueueName=settings"));
     }
 
-    private static String get(URI url) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(url).build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+    private static String get(URI url) {
+        return Http.get(url.toString()).body();
     }
 }

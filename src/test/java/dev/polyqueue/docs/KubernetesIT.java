@@ -2,12 +2,9 @@ package dev.polyqueue.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,17 +32,12 @@ class KubernetesIT {
     }
 
     @Test
-    void theProbesOfAHealthyServerSucceed() throws Exception {
+    void theProbesOfAHealthyServerSucceed() throws IOException {
         JsonNode container = deployment().at(CONTAINER);
 
         for (String probe : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
             String path = container.get(probe).at("/httpGet/path").stringValue();
-            HttpRequest request = HttpRequest.newBuilder(
-                            URI.create(TestServer.shared().url() + path))
-                    .build();
-            assertThat(HttpClient.newHttpClient()
-                            .send(request, BodyHandlers.discarding())
-                            .statusCode())
+            assertThat(Http.get(TestServer.shared().url() + path).statusCode())
                     .as(path)
                     .isEqualTo(200);
         }

@@ -1,6 +1,6 @@
 package dev.polyqueue.faults;
 
-import dev.polyqueue.faults.Http.ErrorResponseException;
+import dev.polyqueue.faults.NoRetryHttp.ErrorResponseException;
 import dev.polyqueue.faults.Operation.Delete;
 import dev.polyqueue.faults.Operation.Delivery;
 import dev.polyqueue.faults.Operation.Send;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 final class Client {
 
     private interface Call<T> {
-        List<T> make(Http http) throws IOException;
+        List<T> make(NoRetryHttp http) throws IOException;
     }
 
     /** @param results one for each message */
@@ -30,11 +30,11 @@ final class Client {
 
     private final QueueApi api;
     private final int server;
-    private final Supplier<Http> http;
+    private final Supplier<NoRetryHttp> http;
     private final History history;
 
     /** @param http is asked for each request, so that timeouts can vary */
-    Client(QueueApi api, int server, Supplier<Http> http, History history) {
+    Client(QueueApi api, int server, Supplier<NoRetryHttp> http, History history) {
         this.api = api;
         this.server = server;
         this.http = http;

@@ -26,25 +26,25 @@ record DeadLetterApi(QueueApi source, QueueApi target) implements QueueApi {
     }
 
     @Override
-    public List<Sent> send(Http http, List<Message> messages) throws IOException {
+    public List<Sent> send(NoRetryHttp http, List<Message> messages) throws IOException {
         return source.send(http, messages);
     }
 
     /** Receives from the source first, and ignores what it gets there. */
     @Override
-    public List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout)
+    public List<Received> receive(NoRetryHttp http, int maxMessages, Duration wait, Duration visibilityTimeout)
             throws IOException {
         source.receive(http, Consumer.MAX_BATCH, Duration.ZERO, Duration.ZERO);
         return target.receive(http, maxMessages, wait, visibilityTimeout);
     }
 
     @Override
-    public List<Outcome> delete(Http http, List<String> handles) throws IOException {
+    public List<Outcome> delete(NoRetryHttp http, List<String> handles) throws IOException {
         return target.delete(http, handles);
     }
 
     @Override
-    public Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException {
+    public Changed changeVisibility(NoRetryHttp http, String handle, Duration visibilityTimeout) throws IOException {
         return target.changeVisibility(http, handle, visibilityTimeout);
     }
 }

@@ -1,6 +1,6 @@
 package dev.polyqueue.faults;
 
-import dev.polyqueue.faults.Http.Response;
+import dev.polyqueue.faults.NoRetryHttp.Response;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -26,14 +26,14 @@ record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
 
     private static final String NO_MESSAGE = "MessageNotExist";
 
-    static MnsApi create(Http http, Queue queue) throws IOException {
+    static MnsApi create(NoRetryHttp http, Queue queue) throws IOException {
         String attributes = element("VisibilityTimeout", Long.toString(VISIBILITY_TIMEOUT.toSeconds()));
         call(http, "PUT", "/queues/" + queue.name(), "Queue", attributes).success();
         return new MnsApi(queue, null);
     }
 
     /** Creates a topic with its queues. A send through any of them is a publish. */
-    static List<MnsApi> create(Http http, Topic topic) throws IOException {
+    static List<MnsApi> create(NoRetryHttp http, Topic topic) throws IOException {
         String path = "/topics/" + topic.name();
         call(http, "PUT", path, "Topic", "").success();
         for (Queue queue : topic.queues()) {
@@ -47,7 +47,7 @@ record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
     }
 
     /** Creates a queue whose messages move to this one when their first visibility timeout ends. */
-    MnsApi createSource(Http http) throws IOException {
+    MnsApi createSource(NoRetryHttp http) throws IOException {
         Queue source = new Queue("to-" + queue.name(), queue.type());
         String policy =
                 "{\"Enabled\":true,\"DeadLetterTargetQueue\":\"%s\",\"MaxReceiveCount\":1}".formatted(queue.name());
@@ -82,7 +82,7 @@ record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
     }
 
     @Override
-    public List<Sent> send(Http http, List<Message> messages) throws IOException {
+    public List<Sent> send(NoRetryHttp http, List<Message> messages) throws IOException {
         List<String> bodies = messages.stream()
                 .map(message -> element("MessageBody", message.body()))
                 .toList();
@@ -95,7 +95,7 @@ record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
     }
 
     @Override
-    public List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout)
+    public List<Received> receive(NoRetryHttp http, int maxMessages, Duration wait, Duration visibilityTimeout)
             throws IOException {
         String batch = maxMessages == 1 ? "" : "&numOfMessages=" + maxMessages;
         Response response = http.send(request(http, "GET", messages() + "?waitseconds=" + wait.toSeconds() + batch));
@@ -113,7 +113,7 @@ record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
     }
 
     @Override
-    public List<Outcome> delete(Http http, List<String> handles) throws IOException {
+    public List<Outcome> delete(NoRetryHttp http, List<String> handles) throws IOException {
         Response response = handles.size() == 1
                 ? http.send(request(http, "DELETE", messages() + "?ReceiptHandle=" + handles.get(0)))
                 : call(http, "DELETE", messages(), "ReceiptHandles", elements("ReceiptHandle", handles));
@@ -134,7 +134,7 @@ record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
     }
 
     @Override
-    public Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException {
+    public Changed changeVisibility(NoRetryHttp http, String handle, Duration visibilityTimeout) throws IOException {
         String query = "?ReceiptHandle=" + handle + "&VisibilityTimeout=" + visibilityTimeout.toSeconds();
         Response response = http.send(request(http, "PUT", messages() + query));
         return response.isError(404, NO_MESSAGE)
@@ -146,13 +146,13 @@ record MnsApi(Queue queue, @Nullable Topic topic) implements QueueApi {
         return "/queues/" + queue.name() + "/messages";
     }
 
-    private static Response call(Http http, String method, String path, String root, String content)
+    private static Response call(NoRetryHttp http, String method, String path, String root, String content)
             throws IOException {
         String xml = "<%s xmlns=\"http://mns.aliyuncs.com/doc/v1\">%s</%s>".formatted(root, content, root);
         return http.send(request(http, method, path).setEntity(xml, ContentType.TEXT_XML));
     }
 
-    private static ClassicRequestBuilder request(Http http, String method, String path) {
+    private static ClassicRequestBuilder request(NoRetryHttp http, String method, String path) {
         return http.request(method, path).setHeader("x-mns-version", "2015-06-06");
     }
 

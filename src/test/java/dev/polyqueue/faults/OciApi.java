@@ -1,6 +1,6 @@
 package dev.polyqueue.faults;
 
-import dev.polyqueue.faults.Http.Response;
+import dev.polyqueue.faults.NoRetryHttp.Response;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -21,7 +21,7 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
     private static final int CHANNELS = 3;
 
     /** Creates the queue, and returns its consumer groups, the primary one first. */
-    static List<OciApi> create(Http http) throws IOException {
+    static List<OciApi> create(NoRetryHttp http) throws IOException {
         String queueId = create(
                 http,
                 "/queues",
@@ -34,7 +34,7 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
         return List.of(new OciApi(PRIMARY, queueId, queueId), new OciApi(FILTERED, queueId, filteredId));
     }
 
-    private static String create(Http http, String path, Map<String, ?> details) throws IOException {
+    private static String create(NoRetryHttp http, String path, Map<String, ?> details) throws IOException {
         Response accepted = call(http, "POST", path, details);
         accepted.success();
         return read(call(http, "GET", "/workRequests/" + accepted.header("opc-work-request-id")))
@@ -48,7 +48,7 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
     }
 
     @Override
-    public List<Sent> send(Http http, List<Message> messages) throws IOException {
+    public List<Sent> send(NoRetryHttp http, List<Message> messages) throws IOException {
         List<?> entries = messages.stream()
                 .map(message -> Map.of("content", message.body(), "metadata", metadata(message)))
                 .toList();
@@ -66,7 +66,7 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
     }
 
     @Override
-    public List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout)
+    public List<Received> receive(NoRetryHttp http, int maxMessages, Duration wait, Duration visibilityTimeout)
             throws IOException {
         String parameters = "&limit=%d&timeoutInSeconds=%d&visibilityInSeconds=%d"
                 .formatted(maxMessages, wait.toSeconds(), visibilityTimeout.toSeconds());
@@ -82,7 +82,7 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
     }
 
     @Override
-    public List<Outcome> delete(Http http, List<String> handles) throws IOException {
+    public List<Outcome> delete(NoRetryHttp http, List<String> handles) throws IOException {
         if (handles.size() == 1) {
             return List.of(outcome(call(http, "DELETE", messages("/" + handles.get(0)))));
         }
@@ -100,7 +100,7 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
     }
 
     @Override
-    public Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException {
+    public Changed changeVisibility(NoRetryHttp http, String handle, Duration visibilityTimeout) throws IOException {
         Map<String, Long> details = Map.of("visibilityInSeconds", visibilityTimeout.toSeconds());
         return new Changed(outcome(call(http, "PUT", messages("/" + handle), details)), handle);
     }
@@ -121,11 +121,11 @@ record OciApi(Queue queue, String queueId, String consumerGroupId) implements Qu
         return JSON.readTree(response.success());
     }
 
-    private static Response call(Http http, String method, String path) throws IOException {
+    private static Response call(NoRetryHttp http, String method, String path) throws IOException {
         return http.send(http.request(method, "/20210201" + path));
     }
 
-    private static Response call(Http http, String method, String path, Map<String, ?> body) throws IOException {
+    private static Response call(NoRetryHttp http, String method, String path, Map<String, ?> body) throws IOException {
         return http.send(http.request(method, "/20210201" + path)
                 .setEntity(JSON.writeValueAsString(body), ContentType.APPLICATION_JSON));
     }

@@ -63,11 +63,12 @@ interface QueueApi {
         return Duration.ZERO;
     }
 
-    List<Sent> send(Http http, List<Message> messages) throws IOException;
+    List<Sent> send(NoRetryHttp http, List<Message> messages) throws IOException;
 
-    List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout) throws IOException;
+    List<Received> receive(NoRetryHttp http, int maxMessages, Duration wait, Duration visibilityTimeout)
+            throws IOException;
 
-    List<Outcome> delete(Http http, List<String> handles) throws IOException;
+    List<Outcome> delete(NoRetryHttp http, List<String> handles) throws IOException;
 
-    Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException;
+    Changed changeVisibility(NoRetryHttp http, String handle, Duration visibilityTimeout) throws IOException;
 }

@@ -33,7 +33,7 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
      * Creates a topic with two queues of a type. Only the first queue of a FIFO topic gets envelopes: those of a
      * standard topic are signed, which would take the processor from the rest of the test.
      */
-    static List<SnsApi> create(Http http, QueueType type) throws IOException {
+    static List<SnsApi> create(NoRetryHttp http, QueueType type) throws IOException {
         String suffix = type == QueueType.SQS_FIFO ? ".fifo" : "";
         String topicArn =
                 createTopic(http, "topic" + suffix, "FifoTopic", Boolean.toString(type == QueueType.SQS_FIFO));
@@ -44,7 +44,7 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
     }
 
     /** Creates a topic with so many queues that the envelopes of a large publish exceed a server's memory budget. */
-    static List<SnsApi> createFanOut(Http http) throws IOException {
+    static List<SnsApi> createFanOut(NoRetryHttp http) throws IOException {
         String topicArn = createTopic(http, "fan-out", "MaximumMessageSize", Integer.toString(1 << 20));
         List<Queue> queues = IntStream.range(0, FAN_OUT)
                 .mapToObj(i -> new Queue("fan-out-" + i, QueueType.SQS_STANDARD, Queue.LARGEST_SEND))
@@ -60,7 +60,7 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
      * Creates a topic with both endpoints of {@link PushEndpoints}. The queue is the dead-letter queue of the one that
      * always fails, so it must get every message, after two retries.
      */
-    static SnsApi createRetried(Http http, PushEndpoints endpoints) throws IOException {
+    static SnsApi createRetried(NoRetryHttp http, PushEndpoints endpoints) throws IOException {
         String topicArn = createTopic(http, "retried", "FifoTopic", "false");
         SqsApi deadLetters = SqsApi.create(http, PushEndpoints.DEAD_LETTERS);
         String redrive = "{\"deadLetterTargetArn\":\"%s\"}".formatted(deadLetters.arn(http));
@@ -82,12 +82,13 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
         return new SnsApi(deadLetters, topicArn, List.of(deadLetters.queue()), true);
     }
 
-    private static String createTopic(Http http, String name, String attribute, String value) throws IOException {
+    private static String createTopic(NoRetryHttp http, String name, String attribute, String value)
+            throws IOException {
         String response = call(http, "CreateTopic", withAttributes(Map.of("Name", name), Map.of(attribute, value)));
         return TOPIC_ARN.matcher(response).results().findFirst().orElseThrow().group(1);
     }
 
-    private static SnsApi subscribeQueue(Http http, String topicArn, Queue queue, List<Queue> all, boolean raw)
+    private static SnsApi subscribeQueue(NoRetryHttp http, String topicArn, Queue queue, List<Queue> all, boolean raw)
             throws IOException {
         SqsApi subscribed = SqsApi.create(http, queue);
         subscribe(http, topicArn, "sqs", subscribed.arn(http), Map.of(RAW, Boolean.toString(raw)));
@@ -95,7 +96,7 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
     }
 
     private static void subscribe(
-            Http http, String topicArn, String protocol, String endpoint, Map<String, String> attributes)
+            NoRetryHttp http, String topicArn, String protocol, String endpoint, Map<String, String> attributes)
             throws IOException {
         call(
                 http,
@@ -125,7 +126,7 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
     }
 
     @Override
-    public List<Sent> send(Http http, List<Message> messages) throws IOException {
+    public List<Sent> send(NoRetryHttp http, List<Message> messages) throws IOException {
         boolean batch = messages.size() > 1;
         Map<String, String> form = new HashMap<>(Map.of("TopicArn", topicArn));
         for (int i = 0; i < messages.size(); i++) {
@@ -147,7 +148,7 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
     }
 
     @Override
-    public List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout)
+    public List<Received> receive(NoRetryHttp http, int maxMessages, Duration wait, Duration visibilityTimeout)
             throws IOException {
         return subscribed.receive(http, maxMessages, wait, visibilityTimeout).stream()
                 .map(this::unwrap)
@@ -168,12 +169,12 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
     }
 
     @Override
-    public List<Outcome> delete(Http http, List<String> handles) throws IOException {
+    public List<Outcome> delete(NoRetryHttp http, List<String> handles) throws IOException {
         return subscribed.delete(http, handles);
     }
 
     @Override
-    public Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException {
+    public Changed changeVisibility(NoRetryHttp http, String handle, Duration visibilityTimeout) throws IOException {
         return subscribed.changeVisibility(http, handle, visibilityTimeout);
     }
 
@@ -181,7 +182,7 @@ record SnsApi(SqsApi subscribed, String topicArn, List<Queue> recipients, boolea
         return digits == null ? null : new BigInteger(digits);
     }
 
-    private static String call(Http http, String action, Map<String, String> parameters) throws IOException {
+    private static String call(NoRetryHttp http, String action, Map<String, String> parameters) throws IOException {
         ClassicRequestBuilder request = http.request("POST", "/").addParameter("Action", action);
         parameters.forEach(request::addParameter);
         return http.send(request).success();

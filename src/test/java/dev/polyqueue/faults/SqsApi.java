@@ -1,6 +1,6 @@
 package dev.polyqueue.faults;
 
-import dev.polyqueue.faults.Http.Response;
+import dev.polyqueue.faults.NoRetryHttp.Response;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -28,12 +28,12 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     /** The error for a handle that has expired, or whose message is gone, outside a batch. */
     private static final String REFUSAL = "InvalidParameterValueException";
 
-    static SqsApi create(Http http, Queue queue) throws IOException {
+    static SqsApi create(NoRetryHttp http, Queue queue) throws IOException {
         return create(http, queue, JSON.createObjectNode());
     }
 
     /** Creates a queue whose messages move to this one after their first receive. */
-    SqsApi createSource(Http http) throws IOException {
+    SqsApi createSource(NoRetryHttp http) throws IOException {
         String policy = JSON.createObjectNode()
                 .put("deadLetterTargetArn", arn(http))
                 .put("maxReceiveCount", 1)
@@ -45,7 +45,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     }
 
     /** Creates a queue with an event source mapping to the function at the servers' default endpoint. */
-    static SqsApi createMapped(Http http, Queue queue) throws IOException {
+    static SqsApi createMapped(NoRetryHttp http, Queue queue) throws IOException {
         String timeout = Long.toString(RecordingFunction.VISIBILITY_TIMEOUT.toSeconds());
         SqsApi api = create(http, queue, JSON.createObjectNode().put("VisibilityTimeout", timeout));
         ObjectNode mapping =
@@ -57,7 +57,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
         return api;
     }
 
-    String arn(Http http) throws IOException {
+    String arn(NoRetryHttp http) throws IOException {
         ObjectNode request = request(http);
         request.putArray("AttributeNames").add("QueueArn");
         return read(call(http, "GetQueueAttributes", request))
@@ -65,7 +65,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
                 .asString();
     }
 
-    private static SqsApi create(Http http, Queue queue, ObjectNode attributes) throws IOException {
+    private static SqsApi create(NoRetryHttp http, Queue queue, ObjectNode attributes) throws IOException {
         if (queue.type() == QueueType.SQS_FIFO) {
             attributes.put("FifoQueue", "true");
         }
@@ -76,7 +76,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     }
 
     @Override
-    public List<Sent> send(Http http, List<Message> messages) throws IOException {
+    public List<Sent> send(NoRetryHttp http, List<Message> messages) throws IOException {
         ObjectNode request = request(http);
         if (messages.size() == 1) {
             return List.of(sent(read(call(http, "SendMessage", write(messages.get(0), request)))));
@@ -91,7 +91,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     }
 
     @Override
-    public List<Received> receive(Http http, int maxMessages, Duration wait, Duration visibilityTimeout)
+    public List<Received> receive(NoRetryHttp http, int maxMessages, Duration wait, Duration visibilityTimeout)
             throws IOException {
         ObjectNode request = request(http)
                 .put("MaxNumberOfMessages", maxMessages)
@@ -112,7 +112,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     }
 
     @Override
-    public List<Outcome> delete(Http http, List<String> handles) throws IOException {
+    public List<Outcome> delete(NoRetryHttp http, List<String> handles) throws IOException {
         ObjectNode request = request(http);
         if (handles.size() == 1) {
             return List.of(outcome(call(http, "DeleteMessage", request.put("ReceiptHandle", handles.get(0)))));
@@ -130,13 +130,13 @@ record SqsApi(Queue queue, String path) implements QueueApi {
     }
 
     @Override
-    public Changed changeVisibility(Http http, String handle, Duration visibilityTimeout) throws IOException {
+    public Changed changeVisibility(NoRetryHttp http, String handle, Duration visibilityTimeout) throws IOException {
         ObjectNode request =
                 request(http).put("ReceiptHandle", handle).put("VisibilityTimeout", visibilityTimeout.toSeconds());
         return new Changed(outcome(call(http, "ChangeMessageVisibility", request)), handle);
     }
 
-    private ObjectNode request(Http http) {
+    private ObjectNode request(NoRetryHttp http) {
         return JSON.createObjectNode().put("QueueUrl", http.serverUrl() + path);
     }
 
@@ -180,7 +180,7 @@ record SqsApi(Queue queue, String path) implements QueueApi {
         return JSON.readTree(response.success());
     }
 
-    private static Response call(Http http, String action, JsonNode request) throws IOException {
+    private static Response call(NoRetryHttp http, String action, JsonNode request) throws IOException {
         return http.send(http.request("POST", "/")
                 .setHeader("X-Amz-Target", "AmazonSQS." + action)
                 .setEntity(request.toString(), CONTENT_TYPE));

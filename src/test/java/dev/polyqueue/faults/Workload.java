@@ -39,7 +39,7 @@ final class Workload implements AutoCloseable {
 
     private final History history;
     private final Random seeds;
-    private final CloseableHttpClient httpClient = Http.newClient();
+    private final CloseableHttpClient httpClient = NoRetryHttp.newClient();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Void>> workers = new ArrayList<>();
     private final Map<Node, CountDownLatch> stops = new HashMap<>();
@@ -53,7 +53,7 @@ final class Workload implements AutoCloseable {
     Workload(Node first, History history, long seed) throws IOException {
         this.history = history;
         this.seeds = new Random(seed);
-        Http http = http(first, PATIENT);
+        NoRetryHttp http = http(first, PATIENT);
         QueueApi standard = SqsApi.create(http, new Queue("sqs", QueueType.SQS_STANDARD));
         QueueApi fifo = SqsApi.create(http, new Queue("sqs.fifo", QueueType.SQS_FIFO));
         List<OciApi> oci = OciApi.create(http);
@@ -79,7 +79,7 @@ final class Workload implements AutoCloseable {
         use(first);
     }
 
-    private List<QueueApi> deadLetterQueues(Http http) throws IOException {
+    private List<QueueApi> deadLetterQueues(NoRetryHttp http) throws IOException {
         SqsApi standard = SqsApi.create(http, new Queue("sqs-dead", QueueType.SQS_STANDARD, Queue.LARGEST_SEND));
         SqsApi fifo = SqsApi.create(http, new Queue("sqs-dead.fifo", QueueType.SQS_FIFO, Queue.LARGEST_SEND));
         MnsApi mns = MnsApi.create(http, new Queue("mns-dead", QueueType.MNS, 60_000));
@@ -199,7 +199,7 @@ final class Workload implements AutoCloseable {
                 history);
     }
 
-    private Http http(Node node, Duration timeout) {
-        return new Http(httpClient, node.process().url(), timeout);
+    private NoRetryHttp http(Node node, Duration timeout) {
+        return new NoRetryHttp(httpClient, node.process().url(), timeout);
     }
 }

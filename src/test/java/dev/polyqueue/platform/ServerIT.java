@@ -3,15 +3,13 @@ package dev.polyqueue.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,24 +19,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerIT {
 
-    private final HttpClient http = HttpClient.newHttpClient();
-
     @ParameterizedTest
     @ValueSource(strings = {"/actuator/health/readiness", "/actuator/health/liveness", "/actuator/health"})
-    void theHealthEndpointsReportUp(String path) throws Exception {
-        HttpResponse<String> answer = http.send(
-                HttpRequest.newBuilder(URI.create(TestServer.shared().url() + path))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+    void theHealthEndpointsReportUp(String path) {
+        HttpResponse<String> answer = Http.get(TestServer.shared().url() + path);
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).contains("\"status\":\"UP\"");
     }
 
     @Test
-    void theRootUrlRedirectsToTheConsole() throws Exception {
-        HttpResponse<Void> answer = http.send(
-                HttpRequest.newBuilder(URI.create(TestServer.shared().url())).build(),
-                HttpResponse.BodyHandlers.discarding());
+    void theRootUrlRedirectsToTheConsole() {
+        HttpResponse<String> answer = Http.get(TestServer.shared().url());
         assertThat(answer.statusCode()).isEqualTo(302);
         assertThat(answer.headers().firstValue("Location"))
                 .hasValueSatisfying(page -> assertThat(page).endsWith("/console/"));

@@ -2,12 +2,10 @@ package dev.polyqueue.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -37,7 +35,6 @@ import org.springframework.test.context.DynamicPropertySource;
         })
 class SpringBootSettingsIT {
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static TestDatabase database;
 
     @LocalServerPort
@@ -57,7 +54,7 @@ class SpringBootSettingsIT {
     }
 
     @Test
-    void queuesAreStoredWhereTheDataSourceSettingsSay() throws Exception {
+    void queuesAreStoredWhereTheDataSourceSettingsSay() {
         assertThat(get(port, "/?Action=CreateQueue&QueueName=orders").statusCode())
                 .isEqualTo(200);
 
@@ -66,12 +63,12 @@ class SpringBootSettingsIT {
     }
 
     @Test
-    void theTestToolsAreOffAsWithAnyDatabaseOfYourOwn() throws Exception {
+    void theTestToolsAreOffAsWithAnyDatabaseOfYourOwn() {
         assertThat(get(port, "/_polyqueue/clock").statusCode()).isEqualTo(404);
     }
 
     @Test
-    void hikariSettingsReachThePool() throws Exception {
+    void hikariSettingsReachThePool() {
         assertThat(get(managementPort, "/manage/prometheus").body())
                 .contains("hikaricp_connections_max{pool=\"polyqueue\"} 7.0");
     }
@@ -83,22 +80,19 @@ class SpringBootSettingsIT {
     }
 
     @Test
-    void serverSettingsReachTomcat() throws Exception {
+    void serverSettingsReachTomcat() {
         assertThat(get(port, "/?Action=ListQueues").headers().firstValue("Server"))
                 .contains("queues");
     }
 
     @Test
-    void theActuatorMovesToTheManagementPortAndTheApisDoNot() throws Exception {
+    void theActuatorMovesToTheManagementPortAndTheApisDoNot() {
         assertThat(get(managementPort, "/manage/health/readiness").statusCode()).isEqualTo(200);
         assertThat(get(port, "/manage/health/readiness").statusCode()).isNotEqualTo(200);
         assertThat(get(managementPort, "/?Action=ListQueues").statusCode()).isBetween(400, 499);
     }
 
-    private static HttpResponse<String> get(int port, String path) throws Exception {
-        return HTTP.send(
-                HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+    private static HttpResponse<String> get(int port, String path) {
+        return Http.get("http://localhost:" + port + path);
     }
 }

@@ -3,10 +3,7 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
+import dev.polyqueue.testing.Http;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -16,15 +13,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** The requests of operators and test tools to a server. */
 record AdminClient(String url) {
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     HttpResponse<String> readiness() {
-        return send(request("/actuator/health/readiness"));
+        return Http.send(request("/actuator/health/readiness"));
     }
 
     HttpResponse<String> liveness() {
-        return send(request("/actuator/health/liveness"));
+        return Http.send(request("/actuator/health/liveness"));
     }
 
     /** All metrics, as Prometheus scrapes them. */
@@ -67,22 +63,12 @@ record AdminClient(String url) {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(url + path)).timeout(TIMEOUT);
+        return Http.request(url + path).timeout(TIMEOUT);
     }
 
     private static String successful(HttpRequest.Builder request) {
-        HttpResponse<String> response = send(request);
+        HttpResponse<String> response = Http.send(request);
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
         return response.body();
-    }
-
-    private static HttpResponse<String> send(HttpRequest.Builder request) {
-        try {
-            return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -10,7 +10,7 @@ import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.SubscriptionMeta;
 import com.aliyun.mns.model.TopicMeta;
 import dev.polyqueue.api.mns.conformance.Mns;
-import dev.polyqueue.api.oci.conformance.Http;
+import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
@@ -38,13 +38,13 @@ class AtomicManagementIT {
 
     private static TestServer server;
     private static JdbcTemplate jdbc;
-    private static Http oci;
+    private static RawOci oci;
 
     @BeforeAll
     static void start() {
         server = TestServer.start();
         jdbc = server.database().jdbc();
-        oci = new Http(server.url());
+        oci = new RawOci(server.url());
         jdbc.execute("CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'injected'; END $$");
     }
 

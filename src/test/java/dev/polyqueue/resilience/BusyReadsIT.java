@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.TestAccount;
-import dev.polyqueue.api.mns.conformance.Http;
+import dev.polyqueue.api.mns.conformance.RawMns;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
@@ -27,9 +27,9 @@ class BusyReadsIT {
         TestAccount account = TestAccount.on(server);
         String queue =
                 account.sqs.createQueue(request -> request.queueName("orders")).queueUrl();
-        Http mns = new Http(server.url());
+        RawMns mns = new RawMns(server.url());
         mns.put("/queues/busy-reads", "").is(201);
-        var oci = new dev.polyqueue.api.oci.conformance.Http(server.url());
+        var oci = new dev.polyqueue.api.oci.conformance.RawOci(server.url());
         String work = oci.post("/queues", "{\"displayName\":\"busy-reads\",\"compartmentId\":\"busy-reads\"}")
                 .accepted();
         String ociQueue = "/queues/"

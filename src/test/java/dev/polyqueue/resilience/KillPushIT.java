@@ -14,15 +14,12 @@ import com.aliyun.mns.model.TopicMeta;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.PostgresKill;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +45,7 @@ class KillPushIT {
     }
 
     @Test
-    void acceptedTopicMessagesArePushedAfterTheServerWasKilled() throws Exception {
+    void acceptedTopicMessagesArePushedAfterTheServerWasKilled() {
         receiver.answering(503);
         MNSClient client = Mns.client(server.url(), SignVersion.V2);
         CloudTopic topic = topic(client);
@@ -72,15 +69,12 @@ class KillPushIT {
         client.close();
     }
 
-    private void advanceClock(Duration by) throws IOException, InterruptedException {
-        HttpRequest advance = HttpRequest.newBuilder(URI.create(server.url() + "/_polyqueue/clock/advance"))
+    private void advanceClock(Duration by) {
+        HttpRequest advance = Http.request(server.url() + "/_polyqueue/clock/advance")
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString("{\"by\":\"" + by + "\"}"))
                 .build();
-        assertThat(HttpClient.newHttpClient()
-                        .send(advance, BodyHandlers.discarding())
-                        .statusCode())
-                .isEqualTo(200);
+        assertThat(Http.send(advance).statusCode()).isEqualTo(200);
     }
 
     private CloudTopic topic(MNSClient client) {

@@ -7,6 +7,7 @@ import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.DataDirectory;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
@@ -16,13 +17,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,8 +75,6 @@ class MemoryLimitIT {
     private static final int SENDS_PER_CLIENT = 5;
     private static final int MESSAGES = CLIENTS * SENDS_PER_CLIENT;
     private static final Duration MAX_WAIT = Duration.ofMinutes(3);
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** Twice as long in JSON, and six times in XML. */
     private static final String QUOTES = "\"".repeat(MIB);
@@ -444,12 +439,8 @@ class MemoryLimitIT {
                 BodyPublishers.ofInputStream(() -> new SequenceInputStream(Collections.enumeration(
                         parts.stream().map(ByteArrayInputStream::new).toList())));
         long length = parts.stream().mapToLong(part -> part.length).sum();
-        return HTTP.sendAsync(
-                HttpRequest.newBuilder(URI.create(server.url() + "/2015-03-31/functions" + path))
-                        .timeout(MAX_WAIT)
-                        .method(method, chunked ? body : BodyPublishers.fromPublisher(body, length))
-                        .build(),
-                BodyHandlers.ofString());
+        return Http.sendAsync(request("/2015-03-31/functions" + path)
+                .method(method, chunked ? body : BodyPublishers.fromPublisher(body, length)));
     }
 
     /** Returns the UUID of the mapping. */
@@ -486,12 +477,12 @@ class MemoryLimitIT {
 
         assertThat(onEachClient(() -> {
                     for (int i = 0; i < SENDS_PER_CLIENT; i++) {
-                        assertThat(call(publish).body()).containsAnyOf("MessageId", "Throttl");
+                        assertThat(Http.send(publish).body()).containsAnyOf("MessageId", "Throttl");
                     }
                 }))
                 .succeedsWithin(MAX_WAIT);
         await().until(() -> usedBytes() == 0);
-        assertThat(call(publish).body()).contains("MessageId");
+        assertThat(Http.send(publish).body()).contains("MessageId");
     }
 
     /**
@@ -589,7 +580,8 @@ class MemoryLimitIT {
                 .header("Content-Encoding", "gzip")
                 .POST(BodyPublishers.ofByteArray(compressed.toByteArray()))
                 .build();
-        assertThat(onEachClient(() -> assertThat(call(request).statusCode()).isBetween(400, 403)))
+        assertThat(onEachClient(
+                        () -> assertThat(Http.send(request).statusCode()).isBetween(400, 403)))
                 .succeedsWithin(MAX_WAIT);
     }
 
@@ -602,7 +594,7 @@ class MemoryLimitIT {
                     .getBytes(StandardCharsets.UTF_8));
         }
 
-        HttpResponse<String> response = call(request("/")
+        HttpResponse<String> response = Http.send(request("/")
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .header("Content-Encoding", "gzip")
                 .POST(BodyPublishers.ofByteArray(compressed.toByteArray()))
@@ -656,14 +648,14 @@ class MemoryLimitIT {
 
     @Test
     void aStoredMessageThatIsTooLargeBlocksNoOthersInMns() {
-        call(mns("/queues/mns").PUT(BodyPublishers.noBody()).build());
+        Http.send(mns("/queues/mns").PUT(BodyPublishers.noBody()).build());
         for (String body : List.of("oversized", "first")) {
             post(mns("/queues/mns/messages"), "<Message><MessageBody>" + body + "</MessageBody></Message>");
         }
         enlargeStoredMessages();
 
         for (String query : List.of("?peekonly=true", "")) {
-            assertThat(call(mns("/queues/mns/messages" + query).build()).body())
+            assertThat(Http.send(mns("/queues/mns/messages" + query).build()).body())
                     .hasSizeLessThan(MIB)
                     .contains("first");
         }
@@ -794,7 +786,7 @@ class MemoryLimitIT {
     }
 
     private static HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(server.url() + path)).timeout(MAX_WAIT);
+        return Http.request(server.url() + path).timeout(MAX_WAIT);
     }
 
     private static HttpRequest.Builder json(String action) {
@@ -804,20 +796,10 @@ class MemoryLimitIT {
     }
 
     private static HttpResponse<String> get(String path) {
-        return call(request(path).build());
+        return Http.send(request(path).build());
     }
 
     private static String post(HttpRequest.Builder request, String body) {
-        return call(request.POST(BodyPublishers.ofString(body)).build()).body();
-    }
-
-    private static HttpResponse<String> call(HttpRequest request) {
-        try {
-            return HTTP.send(request, BodyHandlers.ofString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        return Http.send(request.POST(BodyPublishers.ofString(body)).build()).body();
     }
 }

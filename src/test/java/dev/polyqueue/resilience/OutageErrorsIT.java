@@ -2,16 +2,14 @@ package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -23,8 +21,6 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  */
 @Slow
 class OutageErrorsIT {
-
-    private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
     void actionsThatNeedTheDatabaseFailWithServiceUnavailable() {
@@ -57,12 +53,9 @@ class OutageErrorsIT {
     }
 
     private CompletableFuture<HttpResponse<String>> call(ServerProcess server, String action, String body) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url()))
-                .timeout(Duration.ofMinutes(2))
+        return Http.sendAsync(Http.request(server.url())
                 .header("Content-Type", "application/x-amz-json-1.0")
                 .header("X-Amz-Target", "AmazonSQS." + action)
-                .POST(HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+                .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 }

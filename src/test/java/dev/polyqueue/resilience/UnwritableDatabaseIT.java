@@ -10,11 +10,7 @@ import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -139,13 +135,13 @@ class UnwritableDatabaseIT {
         }
     }
 
-    private void assertSendsFail(String reason) throws IOException, InterruptedException {
+    private void assertSendsFail(String reason) {
         await("failure of sends").atMost(PATIENCE).until(() -> !sends());
         await("loss of readiness").atMost(PATIENCE).until(() -> !server.ready());
         for (int i = 0; i < 20; i++) {
             assertThat(sends()).isFalse();
         }
-        HttpResponse<String> health = readiness();
+        HttpResponse<String> health = new AdminClient(server.url()).readiness();
         assertThat(health.statusCode()).isEqualTo(503);
         assertThat(health.body()).contains(reason);
         await("warning in the log").atMost(PATIENCE).until(() -> !warnings().isEmpty());
@@ -186,11 +182,6 @@ class UnwritableDatabaseIT {
             assertThat(e.statusCode()).isEqualTo(503);
             return false;
         }
-    }
-
-    private HttpResponse<String> readiness() throws IOException, InterruptedException {
-        URI url = URI.create(server.url() + "/actuator/health/readiness");
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString());
     }
 
     private static void moveDatabaseToDisk() throws Exception {

@@ -2,16 +2,11 @@ package dev.polyqueue.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -32,25 +27,20 @@ public @interface UsesExclusiveServer {
     /** Runs after the annotated class or method. */
     final class Cleanup implements AfterAllCallback, AfterEachCallback {
 
-        private static final HttpClient HTTP = HttpClient.newHttpClient();
-
         @Override
-        public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
+        public void afterEach(ExtensionContext context) {
             if (context.getRequiredTestMethod().isAnnotationPresent(UsesExclusiveServer.class)) {
                 afterAll(context);
             }
         }
 
         @Override
-        public void afterAll(ExtensionContext context) throws IOException, InterruptedException {
-            URI accounts = URI.create(SharedServer.EXCLUSIVE.get().url() + "/_polyqueue/accounts/default");
-            HttpResponse<String> response = HTTP.send(
-                    HttpRequest.newBuilder(accounts)
-                            .header("Content-Type", "application/json")
-                            .timeout(Duration.ofMinutes(1))
-                            .DELETE()
-                            .build(),
-                    BodyHandlers.ofString());
+        public void afterAll(ExtensionContext context) {
+            String accounts = SharedServer.EXCLUSIVE.get().url() + "/_polyqueue/accounts/default";
+            HttpResponse<String> response = Http.send(Http.request(accounts)
+                    .header("Content-Type", "application/json")
+                    .timeout(Duration.ofMinutes(1))
+                    .DELETE());
             assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
         }
     }

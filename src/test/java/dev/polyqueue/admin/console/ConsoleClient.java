@@ -1,14 +1,12 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class ConsoleClient {
 
     private static final AtomicLong NUMBERS = new AtomicLong(800_000_000_000L);
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     final String account = Long.toString(NUMBERS.incrementAndGet());
     final SqsClient sqs;
@@ -91,7 +88,7 @@ final class ConsoleClient {
     /** Sends a body in JSON. The response is that of the server, whatever its status. */
     JsonNode post(String path, String body) {
         return JsonMapper.shared()
-                .readTree(send(HttpRequest.newBuilder(URI.create(url + withAccount(path)))
+                .readTree(Http.send(Http.request(url + withAccount(path))
                                 .header("Content-Type", "application/json")
                                 .POST(BodyPublishers.ofString(body)))
                         .body());
@@ -103,25 +100,16 @@ final class ConsoleClient {
     }
 
     HttpResponse<String> request(String method, String path, Map<String, String> headers) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(url + path)).method(method, BodyPublishers.noBody());
+        HttpRequest.Builder request = Http.request(url + path).method(method, BodyPublishers.noBody());
         headers.forEach(request::header);
-        return send(request);
+        return Http.send(request);
     }
 
     /** @param path with the query; gets no account */
     HttpResponse<String> sendJson(String method, String path, String body) {
-        return send(HttpRequest.newBuilder(URI.create(url + path))
+        return Http.send(Http.request(url + path)
                 .header("Content-Type", "application/json")
                 .method(method, BodyPublishers.ofString(body)));
-    }
-
-    static HttpResponse<String> send(HttpRequest.Builder request) {
-        try {
-            return HTTP.send(request.build(), BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     static String encode(String text) {

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -228,11 +227,11 @@ class ConsoleIT {
         String name = "all-" + client.account;
         client.createQueue(name + "-B");
         String url = TestServer.shared().url();
-        ConsoleClient.send(HttpRequest.newBuilder(URI.create(url + "/queues/" + name + "-a"))
+        Http.send(Http.request(url + "/queues/" + name + "-a")
                 .header("x-mns-version", "2015-06-06")
                 .header("Content-Type", "text/xml")
                 .PUT(BodyPublishers.ofString("<Queue/>")));
-        ConsoleClient.send(HttpRequest.newBuilder(URI.create(url + "/20210201/queues"))
+        Http.send(Http.request(url + "/20210201/queues")
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString("{\"displayName\":\"" + name + "-c\",\"compartmentId\":\"any\"}")));
 

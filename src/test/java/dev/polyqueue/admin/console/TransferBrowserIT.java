@@ -2,11 +2,10 @@ package dev.polyqueue.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -69,9 +68,7 @@ class TransferBrowserIT {
         pages.see(By.cssSelector("thead .choice input")).click();
         String link = pages.see(By.linkText("Export")).getAttribute("href");
 
-        assertThat(ConsoleClient.send(HttpRequest.newBuilder(URI.create(link))).body())
-                .contains("\"apple\"", "\"pineapple\"")
-                .doesNotContain("\"pear\"");
+        assertThat(Http.get(link).body()).contains("\"apple\"", "\"pineapple\"").doesNotContain("\"pear\"");
     }
 
     @Test
@@ -82,7 +79,6 @@ class TransferBrowserIT {
         String link = pages.see(By.linkText("Export account")).getAttribute("href");
 
         pages.picture("export-account");
-        assertThat(ConsoleClient.send(HttpRequest.newBuilder(URI.create(link))).body())
-                .isEqualTo("sqs:\n  queues:\n    - name: exported\n");
+        assertThat(Http.get(link).body()).isEqualTo("sqs:\n  queues:\n    - name: exported\n");
     }
 }

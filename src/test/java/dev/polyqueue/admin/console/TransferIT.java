@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.aliyun.mns.model.Message;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestQueue;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -33,7 +34,7 @@ class TransferIT {
 
     private JsonNode load(String path, String file) {
         String own = path.contains("account=") ? "" : "?account=" + client.account;
-        HttpResponse<String> response = ConsoleClient.send(
+        HttpResponse<String> response = Http.send(
                 HttpRequest.newBuilder(URI.create(TestServer.shared().url() + "/_polyqueue/queues" + path + own))
                         .header("Content-Type", "application/x-ndjson")
                         .POST(BodyPublishers.ofString(file)));

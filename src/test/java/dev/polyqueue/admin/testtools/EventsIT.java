@@ -3,9 +3,8 @@ package dev.polyqueue.admin.testtools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
@@ -194,7 +193,7 @@ class EventsIT {
     }
 
     @Test
-    void liveEventsFollowThePastOnes() throws Exception {
+    void liveEventsFollowThePastOnes() {
         String queue = account.createQueue("orders");
         account.send(queue, "past");
         try (Stream<String> lines = live("type=sent&account=" + account.number, BodyHandlers.ofLines())
@@ -210,7 +209,7 @@ class EventsIT {
     }
 
     @Test
-    void thereIsNoStreamForAnUnknownQueue() throws Exception {
+    void thereIsNoStreamForAnUnknownQueue() {
         account.createQueue("orders");
 
         HttpResponse<Stream<String>> response = live("queue=order&account=" + account.number, BodyHandlers.ofLines());
@@ -221,16 +220,15 @@ class EventsIT {
         }
     }
 
-    private static <T> HttpResponse<T> live(String parameters, BodyHandler<T> body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create(TestServer.shared().url() + "/_polyqueue/events?" + parameters))
+    private static <T> HttpResponse<T> live(String parameters, BodyHandler<T> body) {
+        HttpRequest request = Http.request(TestServer.shared().url() + "/_polyqueue/events?" + parameters)
                 .header("Accept", "text/event-stream")
                 .build();
-        return HttpClient.newHttpClient().send(request, body);
+        return Http.send(request, body);
     }
 
     @Test
-    void mistakesInRequestsForLiveEventsAreExplainedToo() throws Exception {
+    void mistakesInRequestsForLiveEventsAreExplainedToo() {
         HttpResponse<String> response = live("type=sended", BodyHandlers.ofString());
 
         assertThat(response.statusCode()).isEqualTo(400);

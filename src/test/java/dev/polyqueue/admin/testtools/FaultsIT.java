@@ -10,13 +10,12 @@ import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,13 +62,13 @@ class FaultsIT {
     }
 
     @Test
-    void aFaultForEveryActionSparesTheDeveloperEndpoint() throws Exception {
+    void aFaultForEveryActionSparesTheDeveloperEndpoint() {
         URI queue = URI.create(account.createQueue("orders"));
         String id = queue.getPath().split("/")[1];
         fault("{'error':'OverLimit'}");
 
         URI peek = queue.resolve("/_aws/sqs/messages?AWSAccessKeyId=" + id + "&QueueUrl=orders");
-        HttpClient.newHttpClient().send(HttpRequest.newBuilder(peek).build(), BodyHandlers.discarding());
+        Http.get(peek.toString());
 
         assertThat(hits()).isZero();
     }
@@ -480,13 +479,13 @@ class FaultsIT {
     }
 
     @Test
-    void aBodyThatIsNotJsonIsRefused() throws Exception {
-        HttpRequest form = HttpRequest.newBuilder(URI.create(TestServer.shared().url() + "/_polyqueue/faults"))
+    void aBodyThatIsNotJsonIsRefused() {
+        HttpRequest form = Http.request(TestServer.shared().url() + "/_polyqueue/faults")
                 .header("Content-Type", "application/x-www-form-urlencoded") // as curl does by default
                 .POST(BodyPublishers.ofString("{}"))
                 .build();
 
-        HttpResponse<String> response = HttpClient.newHttpClient().send(form, BodyHandlers.ofString());
+        HttpResponse<String> response = Http.send(form);
 
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.body()).contains("Content-Type: application/json");

@@ -19,13 +19,10 @@ import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.api.oci.conformance.TestQueue;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.LogCapture;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -117,7 +114,7 @@ class RequestsIT {
 
     @Test
     @Slow
-    void refusalsBeforeRoutingAndAuthenticationAreListedAndOnlyRealOnesAreLogged() throws Exception {
+    void refusalsBeforeRoutingAndAuthenticationAreListedAndOnlyRealOnesAreLogged() {
         try (TestServer server = TestServer.start(
                         "polyqueue.aws.keys[0].id=AKID",
                         "polyqueue.aws.keys[0].secret=SECRET",
@@ -143,11 +140,7 @@ class RequestsIT {
                     .hasMessageContaining("Canonical String");
             Oci.assertError(401, () -> new TestQueue(oci, "ocid1.queue.oc1..a").get());
             for (String target : List.of("/?Action=Sell", "/?Action=SendMessage&QueueUrl=%25zz&MessageBody=%ff")) {
-                HttpClient.newHttpClient()
-                        .send(
-                                HttpRequest.newBuilder(URI.create(server.url() + target))
-                                        .build(),
-                                BodyHandlers.discarding());
+                Http.get(server.url() + target);
             }
 
             List<JsonNode> requests = server.bean(RequestJournal.class).after(0, null).stream()

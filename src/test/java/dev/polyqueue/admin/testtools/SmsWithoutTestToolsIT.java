@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.api.aws.sqs.conformance.Http;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.Map;
@@ -25,7 +25,7 @@ class SmsWithoutTestToolsIT {
     void theLogTheMetricsAndTheConsoleSayThatTextsAreDiscarded(CapturedOutput log) {
         try (TestServer server = TestServer.start("polyqueue.test-tools=false")) {
             Sns sns = Sns.on(server, "111122223333");
-            Http http = new Http(server);
+            RawSqs http = new RawSqs(server);
             String topic = sns.topic();
             sns.subscribe(topic, "sms", "+15550100", Map.of());
 

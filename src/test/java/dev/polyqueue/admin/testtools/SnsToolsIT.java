@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.api.aws.sqs.conformance.Http;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.TestServer;
 import io.awspring.cloud.sns.sms.SmsMessageAttributes;
@@ -313,7 +313,7 @@ class SnsToolsIT {
                         tools.get("events?endpoint=15550100&type=pushed&bodyContains=Long&atLeast=1"), 408, "Timeout"))
                 .contains("Code 42");
 
-        Http http = new Http(sns.server);
+        RawSqs http = new RawSqs(sns.server);
         String path = "/_aws/sns/sms-messages?accountId=" + sns.account + "&region=" + Sns.REGION;
         JsonNode texts = JsonMapper.shared()
                 .readTree(http.get(path + "&phoneNumber=+15550100").body())

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.admin.testtools.history.History;
-import dev.polyqueue.api.oci.conformance.Http;
+import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
@@ -116,7 +116,7 @@ class StalledChecksIT {
     @Test
     void checksThatWaitForDeadLettersToMoveHoldNoDatabaseThread() {
         TestServer server = SharedServer.EXCLUSIVE.get();
-        Http oci = new Http(server.url());
+        RawOci oci = new RawOci(server.url());
         String work = oci.post(
                         "/queues",
                         "{\"displayName\":\"stalled\",\"compartmentId\":\"stalled\",\"deadLetterQueueDeliveryCount\":1}")

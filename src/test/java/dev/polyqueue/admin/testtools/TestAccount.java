@@ -2,13 +2,12 @@ package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class TestAccount {
 
     private static final AtomicLong NUMBERS = new AtomicLong(700_000_000_000L);
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
 
     public final String number;
@@ -94,11 +92,10 @@ public final class TestAccount {
 
     CompletableFuture<Reply> begin(String method, String path, String json) {
         String own = path.contains("account=") ? "" : (path.contains("?") ? "&" : "?") + "account=" + number;
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url + "/_polyqueue/" + path + own))
+        HttpRequest.Builder request = Http.request(url + "/_polyqueue/" + path + own)
                 .header("Content-Type", "application/json")
-                .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json))
-                .build();
-        return HTTP.sendAsync(request, BodyHandlers.ofString())
+                .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
+        return Http.sendAsync(request)
                 .thenApply(response -> new Reply(
                         response.statusCode(),
                         response.body().isEmpty() ? JSON.createObjectNode() : JSON.readTree(response.body())));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.aliyun.mns.common.auth.HmacSHA1Signature;
-import dev.polyqueue.api.mns.conformance.Http;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
 import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.mns.conformance.RawMns;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.api.mns.subscription.SubscribeRequest;
 import dev.polyqueue.engine.queue.Provider;
@@ -116,7 +116,7 @@ class MnsAccessIT {
     }
 
     private static Answer send(String key, String method, String path, String body) {
-        Http http = new Http(server.url());
+        RawMns http = new RawMns(server.url());
         String signed = method + "\n\n\n" + DATE + "\n" + path;
         String signature = new HmacSHA1Signature().computeHashAndBase64Encode("secret", signed);
         return http.send(http.bare(path)

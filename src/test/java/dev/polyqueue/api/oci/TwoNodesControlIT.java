@@ -2,8 +2,8 @@ package dev.polyqueue.api.oci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.oci.conformance.Http;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.Slow;
@@ -28,16 +28,16 @@ class TwoNodesControlIT {
 
     private static TestServer first;
     private static TestServer second;
-    private static Http here;
-    private static Http there;
+    private static RawOci here;
+    private static RawOci there;
 
     @BeforeAll
     static void start() {
         TestDatabase database = TestPostgres.newDatabase();
         first = TestServer.on(database);
         second = TestServer.on(database);
-        here = new Http(first.url());
-        there = new Http(second.url());
+        here = new RawOci(first.url());
+        there = new RawOci(second.url());
     }
 
     @AfterAll
@@ -96,7 +96,7 @@ class TwoNodesControlIT {
         return create(here, name, UUID.randomUUID().toString());
     }
 
-    private static Answer create(Http node, String name, String token) {
+    private static Answer create(RawOci node, String name, String token) {
         return node.send(node.request("/queues")
                 .header("Content-Type", "application/json")
                 .header("opc-retry-token", token)
@@ -104,7 +104,7 @@ class TwoNodesControlIT {
                         + "\"capabilities\":[{\"type\":\"CONSUMER_GROUPS\"}]}")));
     }
 
-    private static Answer createGroup(Http node, String queue, String name) {
+    private static Answer createGroup(RawOci node, String queue, String name) {
         return node.post("/consumerGroups", "{\"displayName\":\"" + name + "\",\"queueId\":\"" + queue + "\"}");
     }
 

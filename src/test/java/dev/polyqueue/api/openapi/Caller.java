@@ -1,12 +1,10 @@
 package dev.polyqueue.api.openapi;
 
-import java.io.IOException;
+import dev.polyqueue.testing.Http;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -19,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param server the server's URL, without a slash at the end
  */
 record Caller(String server) {
-
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     /** Sends an example, after applying a function to its body and to every parameter. */
     Answer send(Operation operation, Operation.Example example, UnaryOperator<String> change) {
@@ -48,11 +44,7 @@ record Caller(String server) {
                 .method(
                         operation.method().toUpperCase(Locale.ROOT),
                         body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
-        try {
-            return new Answer(HTTP.send(request.build(), BodyHandlers.ofString()));
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        return new Answer(Http.send(request));
     }
 
     private static String encode(String text) {

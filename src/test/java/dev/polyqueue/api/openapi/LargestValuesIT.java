@@ -8,6 +8,7 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.protocol.Member;
 import dev.polyqueue.api.openapi.RequestTemplate.Slot;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
@@ -16,12 +17,10 @@ import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,9 +82,6 @@ class LargestValuesIT {
             "removeFaults");
 
     private static final Set<String> ACTIONS = Set.of("Action", "X-Amz-Target");
-
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** Those that are already reported. */
     private static final Set<String> LARGE_ROWS = new HashSet<>();
@@ -313,7 +309,7 @@ class LargestValuesIT {
         Answer answer;
         try {
             answer = send(request, unit, fill);
-        } catch (IllegalStateException noAnswer) {
+        } catch (UncheckedIOException noAnswer) {
             throw new AssertionError(what + " got no answer after " + failures + "\n" + server.output(), noAnswer);
         }
         String body = answer.response().body();
@@ -365,10 +361,9 @@ class LargestValuesIT {
                 get("/20210201/queues/ocid1.queue.%s.%s.%s/messages?timeoutInSeconds=0&visibilityInSeconds=0"
                         .formatted(account, queue.get("region").stringValue(), key));
             default -> {
-                Answer answer = send(
-                        HttpRequest.newBuilder(URI.create(server.url() + "/queues/" + key + "/messages?waitseconds=0"))
-                                .header("x-mns-version", "2015-06-06")
-                                .build());
+                Answer answer =
+                        new Answer(Http.send(Http.request(server.url() + "/queues/" + key + "/messages?waitseconds=0")
+                                .header("x-mns-version", "2015-06-06")));
                 if (answer.status() != 200 && !answer.toString().contains("MessageNotExist")) {
                     failures.add("%s cannot be read: %.300s".formatted(key, answer));
                 }
@@ -377,8 +372,7 @@ class LargestValuesIT {
     }
 
     private Answer get(String target) {
-        Answer answer =
-                send(HttpRequest.newBuilder(URI.create(server.url() + target)).build());
+        Answer answer = new Answer(Http.get(server.url() + target));
         if (answer.status() != 200) {
             failures.add("%s cannot be read: %.300s".formatted(target, answer));
         }
@@ -394,17 +388,9 @@ class LargestValuesIT {
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .until(
-                        () -> send(built),
+                        () -> new Answer(Http.send(built)),
                         answer -> answer.status() != 429
                                 && !(answer.status() == 403
                                         && answer.response().body().contains("Throttled")));
-    }
-
-    private static Answer send(HttpRequest request) {
-        try {
-            return new Answer(HTTP.send(request, BodyHandlers.ofString()));
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -2,13 +2,10 @@ package dev.polyqueue.platform.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
@@ -23,7 +20,7 @@ class PostgresContainerIT {
     private static final PostgreSQLContainer POSTGRES = new PostgreSQLContainer("postgres:18");
 
     @Test
-    void theServerStartsAndRestartsOnTheOfficialPostgresImage() throws Exception {
+    void theServerStartsAndRestartsOnTheOfficialPostgresImage() {
         TestDatabase database = new TestDatabase(
                 POSTGRES.getDatabaseName(), POSTGRES.getJdbcUrl(), POSTGRES.getUsername(), POSTGRES.getPassword());
         for (int start = 1; start <= 2; start++) {
@@ -33,11 +30,7 @@ class PostgresContainerIT {
         }
     }
 
-    private static int readiness(TestServer server) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url() + "/actuator/health/readiness"))
-                .build();
-        return HttpClient.newHttpClient()
-                .send(request, HttpResponse.BodyHandlers.discarding())
-                .statusCode();
+    private static int readiness(TestServer server) {
+        return Http.get(server.url() + "/actuator/health/readiness").statusCode();
     }
 }

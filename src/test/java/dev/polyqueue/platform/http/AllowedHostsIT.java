@@ -6,13 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,7 +101,7 @@ class AllowedHostsIT {
                 "/queues/a/messages",
                 "/20210201/queues?compartmentId=c"
             })
-    void withoutKeysNobodyReadsAnythingUnderAForeignName(String path) throws Exception {
+    void withoutKeysNobodyReadsAnythingUnderAForeignName(String path) {
         HttpResponse<String> refused = get(path, "Host", "elsewhere.example");
 
         assertThat(refused.statusCode()).isEqualTo(403);
@@ -123,7 +119,7 @@ class AllowedHostsIT {
                 "polyqueue.default:9324",
                 "localstack.localstack:4566"
             })
-    void containerNamesAreAnsweredAndKeptInUrls(String host) throws Exception {
+    void containerNamesAreAnsweredAndKeptInUrls(String host) {
         String name = Mns.newName();
         String compartment = "ocid1.compartment.oc1.." + name;
         Oci.shared().queue(queue -> queue.compartmentId(compartment));
@@ -145,13 +141,13 @@ class AllowedHostsIT {
 
     @ParameterizedTest
     @CsvSource({"my_page.elsewhere.example, 403", "polyqueue.dev, 403", "queues_1:port, 400", "queues_1/path, 400"})
-    void underscoresMakeNoOtherNameValid(String host, int status) throws Exception {
+    void underscoresMakeNoOtherNameValid(String host, int status) {
         assertThat(get("/?Action=ListQueues", "Host", host).statusCode()).isEqualTo(status);
     }
 
     /** Alibaba's Node SDK builds the host from whatever it is given as the account. */
     @Test
-    void theAccountInAnMnsHostNeedNotBeDigits() throws Exception {
+    void theAccountInAnMnsHostNeedNotBeDigits() {
         HttpResponse<String> queues =
                 get("/queues", "Host", "accountid.mns.cn-shanghai.aliyuncs.com", "x-mns-version", "2015-06-06");
 
@@ -160,7 +156,7 @@ class AllowedHostsIT {
 
     /** The headers are those of Node's {@code fetch} and of PowerShell. */
     @Test
-    void programsThatResembleBrowsersAreServed() throws Exception {
+    void programsThatResembleBrowsersAreServed() {
         String list = "/?Action=ListQueues";
 
         assertThat(get(list, "Accept-Language", "*", "Sec-Fetch-Mode", "cors").statusCode())
@@ -184,11 +180,7 @@ class AllowedHostsIT {
         assertThat(secured.refusal(exchange.request())).as("Node's fetch").isEmpty();
     }
 
-    private static HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create(TestServer.shared().url() + path))
-                .headers(headers)
-                .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+    private static HttpResponse<String> get(String path, String... headers) {
+        return Http.send(Http.request(TestServer.shared().url() + path).headers(headers));
     }
 }

@@ -3,14 +3,11 @@ package dev.polyqueue.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,9 +26,6 @@ import org.springframework.test.util.ReflectionTestUtils;
 class AsyncTimeoutIT {
 
     private static final int REQUESTS = 200;
-
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @Test
     void aLateTimeoutCheckLosesNoResponse() {
@@ -72,11 +66,6 @@ class AsyncTimeoutIT {
 
     /** The client does not repeat a POST. */
     private CompletableFuture<HttpResponse<String>> post(String url) {
-        return http.sendAsync(
-                HttpRequest.newBuilder(URI.create(url))
-                        .timeout(Duration.ofMinutes(2))
-                        .POST(HttpRequest.BodyPublishers.noBody())
-                        .build(),
-                BodyHandlers.ofString());
+        return Http.sendAsync(Http.request(url).POST(HttpRequest.BodyPublishers.noBody()));
     }
 }

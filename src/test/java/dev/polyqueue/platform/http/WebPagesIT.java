@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.polyqueue.testing.Browser;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -33,7 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Slow
 class WebPagesIT {
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final String BODY = "confidential";
 
     /** The options of {@code fetch} that make a request look as much like a program's as a page can. */
@@ -113,7 +108,7 @@ class WebPagesIT {
     /** The browser sends {@code Sec-Fetch-Site} only to the first two. */
     @ParameterizedTest
     @ValueSource(strings = {"localhost", "127.0.0.1", "[::ffff:127.0.0.1]", "polyqueue"})
-    void aPageOnAnotherSiteChangesNothing(String host) throws Exception {
+    void aPageOnAnotherSiteChangesNothing(String host) {
         String server = "http://" + host + ":" + port;
         String delete = server + queue + "?Action=DeleteQueue";
         String mnsQueue = "/queues/" + name;
@@ -141,7 +136,7 @@ class WebPagesIT {
 
     /** A style sheet is the referrer of the images that it loads, even if the page has named them in a variable. */
     @Test
-    void aPageOnAnotherSiteCannotBorrowTheReferrerOfAStyleSheet() throws Exception {
+    void aPageOnAnotherSiteCannotBorrowTheReferrerOfAStyleSheet() {
         String server = "http://polyqueue:" + port;
         browser.driver().get(page("public.example"));
 
@@ -162,7 +157,7 @@ class WebPagesIT {
 
     /** Any page may link to the console, whose own requests are trusted. */
     @Test
-    void aLinkCannotMakeTheConsoleCallAnApi() throws Exception {
+    void aLinkCannotMakeTheConsoleCallAnApi() {
         String console = "http://localhost:" + port + "/console/?%s#/SQS/000000000000/us-east-1/" + name + "/%s";
         String key = URLEncoder.encode("../../../.." + queue + "?Action=PurgeQueue&a=", StandardCharsets.UTF_8);
 
@@ -178,7 +173,7 @@ class WebPagesIT {
 
     /** After DNS rebinding, a page has the origin of the server. Any document at that origin stands in for it. */
     @Test
-    void aPageWhoseHostNameResolvesToTheServerReadsNothing() throws Exception {
+    void aPageWhoseHostNameResolvesToTheServerReadsNothing() {
         browser.driver().get("http://rebound.example:" + port + "/nothing");
 
         for (String path : List.of(
@@ -278,12 +273,9 @@ class WebPagesIT {
                 browser.driver().executeScript("return fetch(arguments[0]).then(response => response.text())", url);
     }
 
-    private static String call(String method, String target, String body) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create(TestServer.shared().url() + target))
-                .method(method, BodyPublishers.ofString(body))
-                .build();
-        HttpResponse<String> response = HTTP.send(request, BodyHandlers.ofString());
+    private static String call(String method, String target, String body) {
+        HttpResponse<String> response = Http.send(
+                Http.request(TestServer.shared().url() + target).method(method, BodyPublishers.ofString(body)));
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         return response.body();
     }

@@ -1,11 +1,8 @@
 package dev.polyqueue.platform.metrics;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
+import dev.polyqueue.testing.Http;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,17 +14,15 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record Requests(String server) {
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
-
     JsonNode sqs(String action, String body) {
-        return send(HttpRequest.newBuilder(URI.create(server + "/"))
+        return send(Http.request(server + "/")
                 .header("X-Amz-Target", "AmazonSQS." + action)
                 .header("Content-Type", "application/x-amz-json-1.0")
                 .POST(BodyPublishers.ofString(body.replace('\'', '"'))));
     }
 
     JsonNode oci(String method, String path, String body) {
-        return send(HttpRequest.newBuilder(URI.create(server + "/20210201/" + path))
+        return send(Http.request(server + "/20210201/" + path)
                 .header("Content-Type", "application/json")
                 .method(method, BodyPublishers.ofString(body.replace('\'', '"'))));
     }
@@ -39,9 +34,10 @@ record Requests(String server) {
      * @return the body of the response
      */
     String mns(String method, String target, String body) {
-        return answer(HttpRequest.newBuilder(URI.create(server + target))
-                .header("x-mns-version", "2015-06-06")
-                .method(method, BodyPublishers.ofString(body)));
+        return Http.send(Http.request(server + target)
+                        .header("x-mns-version", "2015-06-06")
+                        .method(method, BodyPublishers.ofString(body)))
+                .body();
     }
 
     /** Creates an account with the contents of a queue file. */
@@ -54,24 +50,15 @@ record Requests(String server) {
     }
 
     void deleteAccount(String account) {
-        answer(account(account).DELETE());
+        Http.send(account(account).DELETE());
     }
 
     private HttpRequest.Builder account(String account) {
-        return HttpRequest.newBuilder(URI.create(server + "/_polyqueue/accounts/" + account))
-                .header("Content-Type", "application/json");
+        return Http.request(server + "/_polyqueue/accounts/" + account).header("Content-Type", "application/json");
     }
 
     private static JsonNode send(HttpRequest.Builder request) {
-        String answer = answer(request);
+        String answer = Http.send(request).body();
         return JsonMapper.shared().readTree(answer.isEmpty() ? "{}" : answer);
-    }
-
-    private static String answer(HttpRequest.Builder request) {
-        try {
-            return HTTP.send(request.build(), BodyHandlers.ofString()).body();
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -1,10 +1,6 @@
 package dev.polyqueue.platform.metrics;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import dev.polyqueue.testing.Http;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -17,26 +13,19 @@ import java.util.TreeSet;
  */
 record Scrape(Map<String, Double> values) {
 
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
-
     /** @param server the server's URL, without a slash at the end */
     static Scrape of(String server) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server + "/actuator/prometheus"))
-                .build();
-        try {
-            Map<String, Double> values = new LinkedHashMap<>();
-            HTTP.send(request, BodyHandlers.ofString())
-                    .body()
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .forEach(line -> {
-                        int space = line.lastIndexOf(' ');
-                        values.put(line.substring(0, space), Double.valueOf(line.substring(space + 1)));
-                    });
-            return new Scrape(values);
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+
+        Map<String, Double> values = new LinkedHashMap<>();
+        Http.get(server + "/actuator/prometheus")
+                .body()
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .forEach(line -> {
+                    int space = line.lastIndexOf(' ');
+                    values.put(line.substring(0, space), Double.valueOf(line.substring(space + 1)));
+                });
+        return new Scrape(values);
     }
 
     /** The names of all series. */

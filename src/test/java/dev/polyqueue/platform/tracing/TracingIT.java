@@ -5,16 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.polyqueue.testing.DataDirectory;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -70,7 +67,7 @@ class TracingIT {
         }
     }
 
-    private static void assertFailureIsLoggedOnce(ServerProcess server) throws Exception {
+    private static void assertFailureIsLoggedOnce(ServerProcess server) {
         String failure = "Cannot send traces to the OpenTelemetry collector";
         await().until(() -> {
             send(server.url() + "/", "{}", "ListQueues");
@@ -97,16 +94,14 @@ class TracingIT {
     }
 
     /** @param action the SQS action, or null for the other APIs */
-    private static int send(String url, String body, String action) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
+    private static int send(String url, String body, String action) {
+        HttpRequest.Builder request = Http.request(url)
                 .header("traceparent", "00-" + TRACE + "-" + PARENT + "-01")
                 .POST(BodyPublishers.ofString(body));
         if (action != null) {
             request.header("X-Amz-Target", "AmazonSQS." + action).header("Content-Type", "application/x-amz-json-1.0");
         }
-        return HttpClient.newHttpClient()
-                .send(request.build(), BodyHandlers.discarding())
-                .statusCode();
+        return Http.send(request).statusCode();
     }
 
     private static String hex(ByteString bytes) {

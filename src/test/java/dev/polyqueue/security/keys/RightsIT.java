@@ -23,18 +23,17 @@ import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
-import dev.polyqueue.api.aws.sqs.conformance.Http;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -395,7 +394,7 @@ class RightsIT {
 
     @Test
     void requestsThatNeedNoSignatureGiveAccessToNothingElse() {
-        Http http = new Http(server);
+        RawSqs http = new RawSqs(server);
 
         for (String target : List.of(
                 "/?Action=Unsubscribe&Action=ListTopics",
@@ -418,7 +417,8 @@ class RightsIT {
                 .get(0)
                 .body();
         String link = JsonMapper.shared().readTree(body).get(member).stringValue();
-        Http.Answer answer = new Http(server).get(link.substring(server.url().length()));
+        RawSqs.Answer answer =
+                new RawSqs(server).get(link.substring(server.url().length()));
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
     }
 
@@ -772,7 +772,7 @@ class RightsIT {
     }
 
     @Test
-    void noServerPageShowsASecret() throws Exception {
+    void noServerPageShowsASecret() {
         String links = get("/actuator");
         List<String> pages = Pattern.compile("\"href\":\"[^\"]*(/actuator[^\"{]*)\"")
                 .matcher(links)
@@ -786,13 +786,8 @@ class RightsIT {
         }
     }
 
-    private static String get(String path) throws IOException, InterruptedException {
-        return HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(URI.create(server.url() + path))
-                                .header("Authorization", TestUsers.basic(TestUsers.OPERATOR))
-                                .build(),
-                        BodyHandlers.ofString())
+    private static String get(String path) {
+        return Http.send(Http.request(server.url() + path).header("Authorization", TestUsers.basic(TestUsers.OPERATOR)))
                 .body();
     }
 
@@ -803,7 +798,7 @@ class RightsIT {
         }
         String path = "/_aws/sns/sms-messages?accountId=111122223333&region=eu-west-1";
 
-        assertThat(new Http(server).get(path).body()).contains("MissingAuthenticationToken");
+        assertThat(new RawSqs(server).get(path).body()).contains("MissingAuthenticationToken");
         assertThat(signedGet(path, "OWNER", "one")).contains("Code 42");
         Map.of("GUEST", "four", "TEAM", "two", "PUBLISHER", "eight")
                 .forEach((key, secret) ->
@@ -811,7 +806,7 @@ class RightsIT {
     }
 
     private static String signedGet(String path, String key, String secret) {
-        Http http = new Http(server);
+        RawSqs http = new RawSqs(server);
         HttpRequest.Builder request = http.request(path);
         AwsV4HttpSigner.create()
                 .sign(sign -> sign.identity(AwsBasicCredentials.create(key, secret))

@@ -21,9 +21,8 @@ import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.OciHttp;
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -188,15 +187,13 @@ class AccountsIT {
 
     /** The SDK on this class path is older than consumer groups. */
     private HttpResponse<String> oci(CreatedAccount account, String method, String path) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url() + OciHttp.VERSION + path))
+        HttpRequest request = Http.request(server.url() + OciHttp.VERSION + path)
                 .header(
                         "Authorization",
                         "Signature keyId=\"" + account.view.path("tenancyId").stringValue() + "/user/00\"")
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
-        return HttpClient.newHttpClient()
-                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                .join();
+        return Http.send(request);
     }
 
     @Test

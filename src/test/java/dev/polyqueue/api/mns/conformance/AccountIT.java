@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.model.AccountAttributes;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.Slow;
@@ -22,7 +22,7 @@ class AccountIT {
     void accountAttributesSurviveARestart() {
         TestServer first = TestServer.start();
         Mns mns = Mns.on(first);
-        Http http = mns.http();
+        RawMns http = mns.http();
         Answer before = http.get("/?accountmeta=true").is(200);
         assertThat(before.body()).contains("<LoggingBucket></LoggingBucket>");
         assertThat(before.children()).containsExactly("LoggingBucket");
@@ -40,7 +40,7 @@ class AccountIT {
         mns.client().close();
         first.close();
         try (TestServer second = TestServer.on(first.database())) {
-            assertThat(new Http(second.url()).get("/?accountmeta=true").text("LoggingBucket"))
+            assertThat(new RawMns(second.url()).get("/?accountmeta=true").text("LoggingBucket"))
                     .isEqualTo("b");
         }
     }
@@ -48,7 +48,7 @@ class AccountIT {
     @Test
     @Contract(value = "5", evidence = Evidence.ASSUMED)
     void invalidAccountAttributesAreRefused() {
-        Http http = Mns.shared().http();
+        RawMns http = Mns.shared().http();
         http.put("/?accountmeta=true", "<Account>").refused(400, "MalformedXML");
         http.put("/?accountmeta=true", "<Queue/>").refused(400, "MalformedXML");
         http.put("/?accountmeta=true", "<Account><TraceEnabled>x</TraceEnabled></Account>")

@@ -7,7 +7,7 @@ import com.aliyun.mns.common.BatchDeleteException;
 import com.aliyun.mns.common.BatchSendException;
 import com.aliyun.mns.common.ServiceHandlingRequiredException;
 import com.aliyun.mns.model.Message;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ import org.w3c.dom.Element;
 class BatchIT {
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestQueue queue = mns.queue();
 
     @Test
@@ -33,8 +33,8 @@ class BatchIT {
         Answer sent = send("a", "b").is(201);
 
         Element root = sent.root("Messages");
-        assertThat(Http.children(root)).containsExactly("Message", "Message");
-        assertThat(Http.children(Http.elements(root).get(0))).containsExactly("MessageId", "MessageBodyMD5");
+        assertThat(RawMns.children(root)).containsExactly("Message", "Message");
+        assertThat(RawMns.children(RawMns.elements(root).get(0))).containsExactly("MessageId", "MessageBodyMD5");
         assertThat(sent.texts("MessageBodyMD5"))
                 .containsExactly("0CC175B9C0F1B6A831C399E269772661", "92EB5FFEE6AE2FEC3AD71C777531578F");
         assertThat(receive(16).texts("MessageId")).containsExactlyElementsOf(sent.texts("MessageId"));
@@ -52,8 +52,8 @@ class BatchIT {
                 .is(500);
 
         Element root = sent.root("Messages");
-        assertThat(Http.children(Http.elements(root).get(0))).containsExactly("MessageId", "MessageBodyMD5");
-        assertThat(Http.children(Http.elements(root).get(1))).containsExactly("ErrorCode", "ErrorMessage");
+        assertThat(RawMns.children(RawMns.elements(root).get(0))).containsExactly("MessageId", "MessageBodyMD5");
+        assertThat(RawMns.children(RawMns.elements(root).get(1))).containsExactly("ErrorCode", "ErrorMessage");
         assertThat(sent.text("ErrorCode")).isEqualTo("InvalidArgument");
         assertThat(receive(16).texts("MessageBody")).containsExactly("good");
     }
@@ -128,7 +128,7 @@ class BatchIT {
 
         Answer received = receive(16);
 
-        assertThat(Http.children(received.root("Messages"))).hasSize(16).containsOnly("Message");
+        assertThat(RawMns.children(received.root("Messages"))).hasSize(16).containsOnly("Message");
         assertThat(new HashSet<>(received.texts("ReceiptHandle"))).hasSize(16);
         assertThat(received.texts("MessageBody")).containsExactly(numbered(16));
         assertThat(receive(16).texts("MessageBody")).containsExactly("17", "18", "19", "20");
@@ -154,7 +154,7 @@ class BatchIT {
         receiveAnswer(16).refused(404, "MessageNotExist");
         http.get(queue.messages() + "?peekonly=true&numOfMessages=16").refused(404, "MessageNotExist");
         send("x");
-        assertThat(Http.children(receive(1).root("Messages"))).containsExactly("Message");
+        assertThat(RawMns.children(receive(1).root("Messages"))).containsExactly("Message");
     }
 
     @Test
@@ -183,8 +183,8 @@ class BatchIT {
                 delete(List.of(handles.get(0), handles.get(1), "garbage")).is(404);
 
         Element root = deleted.root("Errors");
-        assertThat(Http.children(root)).containsExactly("Error", "Error");
-        assertThat(Http.children(Http.elements(root).get(0)))
+        assertThat(RawMns.children(root)).containsExactly("Error", "Error");
+        assertThat(RawMns.children(RawMns.elements(root).get(0)))
                 .containsExactly("ErrorCode", "ErrorMessage", "ReceiptHandle");
         assertThat(deleted.texts("ErrorCode")).containsExactly("MessageNotExist", "ReceiptHandleError");
         assertThat(deleted.texts("ReceiptHandle")).containsExactly(handles.get(1), "garbage");
@@ -246,7 +246,7 @@ class BatchIT {
     private Answer delete(List<String> handles) {
         return http.delete(
                 queue.messages(),
-                "<ReceiptHandles xmlns=\"" + Http.NAMESPACE + "\">"
+                "<ReceiptHandles xmlns=\"" + RawMns.NAMESPACE + "\">"
                         + handles.stream()
                                 .map(handle -> "<ReceiptHandle>" + handle + "</ReceiptHandle>")
                                 .collect(Collectors.joining())
@@ -258,6 +258,6 @@ class BatchIT {
     }
 
     private static String messages(String content) {
-        return "<Messages xmlns=\"" + Http.NAMESPACE + "\">" + content + "</Messages>";
+        return "<Messages xmlns=\"" + RawMns.NAMESPACE + "\">" + content + "</Messages>";
     }
 }

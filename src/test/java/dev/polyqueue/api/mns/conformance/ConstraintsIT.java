@@ -2,7 +2,7 @@ package dev.polyqueue.api.mns.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.List;
@@ -20,7 +20,7 @@ class ConstraintsIT {
     private static final String BODY = "<MessageBody>x</MessageBody>";
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
 
     @ParameterizedTest
     @ValueSource(

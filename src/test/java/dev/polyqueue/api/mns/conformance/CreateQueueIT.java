@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.aliyun.mns.common.ServiceException;
 import com.aliyun.mns.model.QueueMeta;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -21,7 +21,7 @@ class CreateQueueIT {
     private static final String DEFAULT_BODY = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"no\"?>"
             + "<Queue xmlns=\"http://mns.aliyuncs.com/doc/v1\"><LoggingEnabled>false</LoggingEnabled></Queue>";
 
-    private final Http http = Mns.shared().http();
+    private final RawMns http = Mns.shared().http();
     private final String path = "/queues/" + Mns.newName();
 
     @Test

@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.model.Message;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HandleIT {
 
     private final Mns mns = Mns.withClock();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestQueue queue = mns.queue();
 
     @Test
@@ -116,7 +116,8 @@ class HandleIT {
                         queue.messages() + "?receiptHandle=" + message.getReceiptHandle() + "&visibilityTimeout=60", "")
                 .is(200);
 
-        assertThat(Http.children(changed.root("ChangeVisibility"))).containsExactly("ReceiptHandle", "NextVisibleTime");
+        assertThat(RawMns.children(changed.root("ChangeVisibility")))
+                .containsExactly("ReceiptHandle", "NextVisibleTime");
         assertThat(changed.text("ReceiptHandle")).isNotEqualTo(message.getReceiptHandle());
         assertThat(changed.number("NextVisibleTime")).isBetween(before + 60_000, mns.now() + 60_000);
         mns.pass(Duration.ofMillis(59_999));

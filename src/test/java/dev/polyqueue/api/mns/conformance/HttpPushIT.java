@@ -8,13 +8,11 @@ import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.api.mns.conformance.Receiver.Post;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.ByteArrayInputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -212,9 +210,8 @@ class HttpPushIT {
     }
 
     static X509Certificate certificate(String url) throws Exception {
-        byte[] pem = HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofByteArray())
-                .body();
+        byte[] pem =
+                Http.send(Http.request(url).build(), BodyHandlers.ofByteArray()).body();
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
     }
@@ -222,12 +219,12 @@ class HttpPushIT {
     @Test
     void theCertificateUrlStartsWithTheUrlThatThePublisherUsed() {
         topic.subscribe("prefixed", receiver.url(), NotifyContentFormat.XML);
-        new Http(mns.server().url() + "/mns/1234")
+        new RawMns(mns.server().url() + "/mns/1234")
                 .post(topic.path() + "/messages", "<Message><MessageBody>x</MessageBody></Message>")
                 .is(201);
         String url = new String(Base64.getDecoder().decode(one().header("x-mns-signing-cert-url")));
         assertThat(url).startsWith(mns.server().url() + "/mns/1234/topics/");
-        assertThat(new Http(url).send(new Http(url).bare("")).body()).startsWith("-----BEGIN CERTIFICATE-----");
+        assertThat(new RawMns(url).send(new RawMns(url).bare("")).body()).startsWith("-----BEGIN CERTIFICATE-----");
     }
 
     @Test
@@ -245,7 +242,7 @@ class HttpPushIT {
     @Contract(value = "4.5", evidence = Evidence.ASSUMED)
     void thePushCertificateIsServedWithoutAuthentication() throws Exception {
         TestServer strict = SharedServer.SIGNED.get();
-        new Http(strict.url()).get("/topics/t").refused(400, "MissingAuthorizationHeader");
+        new RawMns(strict.url()).get("/topics/t").refused(400, "MissingAuthorizationHeader");
         X509Certificate certificate = certificate(strict.url() + CERTIFICATE);
         assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=Polyqueue push");
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class LifecycleIT {
 
     private final Mns mns = Mns.withClock();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestQueue queue = mns.queue(meta -> meta.setMessageRetentionPeriod(600L));
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.model.PagingListResult;
 import com.aliyun.mns.model.QueueMeta;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ListQueueIT {
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final String prefix = Mns.newName() + "-p-";
 
     @BeforeEach
@@ -33,7 +33,7 @@ class ListQueueIT {
     void queuesAreListedInPagesWithAMarkerForTheNext() {
         Answer first = list(prefix, null, "2", null).is(200);
         assertThat(first.texts("QueueURL")).containsExactly(url(1), url(2));
-        assertThat(Http.children(Http.elements(first.root()).get(0))).containsExactly("QueueURL", "QueueName");
+        assertThat(RawMns.children(RawMns.elements(first.root()).get(0))).containsExactly("QueueURL", "QueueName");
         assertThat(first.texts("QueueName")).containsExactly(prefix + 1, prefix + 2);
 
         Answer second = list(prefix, first.text("NextMarker"), "2", null);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ListTopicIT {
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
 
     @Test
     @Contract(
@@ -30,12 +30,12 @@ class ListTopicIT {
         List.of("list-c", "list-a", "list-b")
                 .forEach(name -> http.put("/topics/" + name, "").is(201));
 
-        Http.Answer first = list("/topics", "list-", null, 2).is(200);
+        RawMns.Answer first = list("/topics", "list-", null, 2).is(200);
         first.root("Topics");
         assertThat(first.texts("TopicURL")).containsExactly(url("/topics/list-a"), url("/topics/list-b"));
-        assertThat(Http.children(Http.elements(first.root()).get(0))).containsExactly("TopicURL", "TopicName");
+        assertThat(RawMns.children(RawMns.elements(first.root()).get(0))).containsExactly("TopicURL", "TopicName");
         assertThat(first.texts("TopicName")).containsExactly("list-a", "list-b");
-        Http.Answer second =
+        RawMns.Answer second =
                 list("/topics", "list-", first.text("NextMarker"), 2).is(200);
         assertThat(second.texts("TopicURL")).containsExactly(url("/topics/list-c"));
         assertThat(second.texts("NextMarker")).isEmpty();
@@ -44,11 +44,11 @@ class ListTopicIT {
     @Test
     void listedTopicsIncludeTheirAttributesOnRequest() {
         TestTopic topic = TestTopic.create(mns);
-        Http.Answer answer = http.send(http.request("/topics")
+        RawMns.Answer answer = http.send(http.request("/topics")
                         .header("x-mns-prefix", topic.name())
                         .header("x-mns-with-meta", "true"))
                 .is(200);
-        assertThat(Http.children(Http.elements(answer.root()).get(0)))
+        assertThat(RawMns.children(RawMns.elements(answer.root()).get(0)))
                 .containsExactly(
                         "TopicURL",
                         "TopicName",
@@ -77,8 +77,8 @@ class ListTopicIT {
 
     @Test
     void aPrefixWithoutTopicsReturnsAnEmptyList() {
-        Http.Answer answer = list("/topics", "nobody-has-this", null, 10).is(200);
-        assertThat(Http.children(answer.root("Topics"))).isEmpty();
+        RawMns.Answer answer = list("/topics", "nobody-has-this", null, 10).is(200);
+        assertThat(RawMns.children(answer.root("Topics"))).isEmpty();
     }
 
     @Test
@@ -108,10 +108,10 @@ class ListTopicIT {
         List<String> names = new ArrayList<>();
         String marker = null;
         do {
-            Http.Answer page = list(path, "s-", marker, 2).is(200);
+            RawMns.Answer page = list(path, "s-", marker, 2).is(200);
             page.root("Subscriptions");
             seen.addAll(page.texts("SubscriptionURL"));
-            assertThat(Http.children(Http.elements(page.root()).get(0)))
+            assertThat(RawMns.children(RawMns.elements(page.root()).get(0)))
                     .containsExactly("SubscriptionURL", "SubscriptionName");
             names.addAll(page.texts("SubscriptionName"));
             marker = page.texts("NextMarker").stream().findFirst().orElse(null);
@@ -141,7 +141,7 @@ class ListTopicIT {
                 .containsExactly(url(topic.path("a")), url(topic.path("b")));
     }
 
-    private Http.Answer list(String path, String prefix, @Nullable String marker, int pageSize) {
+    private RawMns.Answer list(String path, String prefix, @Nullable String marker, int pageSize) {
         var request = http.request(path).header("x-mns-ret-number", Integer.toString(pageSize));
         if (!prefix.isEmpty()) {
             request.header("x-mns-prefix", prefix);

@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -28,7 +28,7 @@ class LongPollIT {
     private static Mns mns;
 
     private final TestQueue queue = mns.queue();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
 
     @BeforeAll
     static void start() {

@@ -2,7 +2,7 @@ package dev.polyqueue.api.mns.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.platform.postgres.EmbeddedPostgres;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -31,7 +31,7 @@ class LostDatabaseIT {
         EmbeddedPostgres postgres = EmbeddedPostgres.start(DataDirectory.fresh());
         TestDatabase database = new TestDatabase("postgres", postgres.url(), postgres.username(), postgres.password());
         try (TestServer server = TestServer.on(database)) {
-            Http http = new Http(server.url());
+            RawMns http = new RawMns(server.url());
             http.put("/queues/q", "").is(201);
 
             postgres.close();

@@ -86,8 +86,8 @@ public final class Mns {
         return client;
     }
 
-    public Http http() {
-        return new Http(server.url());
+    public RawMns http() {
+        return new RawMns(server.url());
     }
 
     public static String newName() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PhpClientIT {
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestQueue queue = mns.queue();
 
     @ParameterizedTest

@@ -34,7 +34,7 @@ class PublishIT {
     private static final String MD5_OF_X = "9DD4E461268C8034F5C8564E155C67A6";
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestTopic topic = TestTopic.create(mns);
 
     @Test
@@ -109,7 +109,7 @@ class PublishIT {
                 .getDocumentElement();
         assertThat(root.getLocalName()).isEqualTo("Notification");
         assertThat(root.getNamespaceURI()).isEqualTo("http://mns.aliyuncs.com/doc/v1/");
-        assertThat(Http.children(root))
+        assertThat(RawMns.children(root))
                 .containsExactly(
                         "TopicOwner",
                         "TopicName",
@@ -159,7 +159,7 @@ class PublishIT {
     @Test
     @Contract(value = "4.3", evidence = Evidence.ASSUMED)
     void publishingToATopicWithoutSubscriptionsSucceeds() {
-        Http.Answer answer = publish("<MessageBody>x</MessageBody>").is(201);
+        RawMns.Answer answer = publish("<MessageBody>x</MessageBody>").is(201);
         answer.root("Message");
         assertThat(answer.children()).containsExactly("MessageId", "MessageBodyMD5");
     }
@@ -196,7 +196,7 @@ class PublishIT {
                 <MessageAttributes><DM>{"Subject":"s"}</DM></MessageAttributes>
                 """).is(201);
 
-        Http.Answer landed = http.get(queue.messages()).is(200);
+        RawMns.Answer landed = http.get(queue.messages()).is(200);
         assertThat(landed.texts("Name")).containsExactly("traceparent", "k");
         assertThat(landed.texts("Value")).containsExactly("00-aa-bb-01", "v");
         assertThat(landed.number("Priority")).isEqualTo(8);
@@ -313,7 +313,7 @@ class PublishIT {
         }
     }
 
-    private Http.Answer publish(String content) {
+    private RawMns.Answer publish(String content) {
         return http.post(topic.path() + "/messages", "<Message>" + content + "</Message>");
     }
 }

@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.model.QueueMeta;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class QueueAttributesIT {
 
     private final Mns mns = Mns.withClock();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestQueue queue = mns.queue(meta -> meta.setDelaySeconds(7L));
 
     @Test
@@ -86,7 +86,7 @@ class QueueAttributesIT {
     void queueDocumentsHaveFourteenElementsInAFixedOrder() {
         Answer shown = http.get(queue.path()).is(200);
 
-        assertThat(Http.children(shown.root("Queue")))
+        assertThat(RawMns.children(shown.root("Queue")))
                 .containsExactly(
                         "QueueName",
                         "DelaySeconds",

@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.model.Message;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class ReceiveIT {
 
     private final Mns mns = Mns.withClock();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestQueue queue = mns.queue();
 
     @Test
@@ -29,7 +29,7 @@ class ReceiveIT {
 
         Answer received = http.get(queue.messages()).is(200);
 
-        assertThat(Http.children(received.root("Message")))
+        assertThat(RawMns.children(received.root("Message")))
                 .containsExactly(
                         "MessageId",
                         "MessageBodyMD5",
@@ -138,7 +138,7 @@ class ReceiveIT {
         Answer peeked = http.get(queue.messages() + "?peekonly=true").is(200);
         Answer again = http.get(queue.messages() + "?PeekOnly=True").is(200);
 
-        assertThat(Http.children(peeked.root("Message")))
+        assertThat(RawMns.children(peeked.root("Message")))
                 .containsExactly(
                         "MessageId",
                         "MessageBodyMD5",
@@ -169,7 +169,7 @@ class ReceiveIT {
         Answer peeked =
                 http.get(queue.messages() + "?peekonly=true&numOfMessages=3").is(200);
 
-        assertThat(Http.children(peeked.root("Messages"))).hasSize(3);
+        assertThat(RawMns.children(peeked.root("Messages"))).hasSize(3);
         assertThat(peeked.texts("MessageBody")).containsExactly("p1", "p2", "p3");
         assertThat(peeked.texts("ReceiptHandle")).isEmpty();
     }

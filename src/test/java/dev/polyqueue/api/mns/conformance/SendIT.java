@@ -7,7 +7,7 @@ import com.aliyun.mns.model.MessagePropertyValue;
 import com.aliyun.mns.model.MessageSystemPropertyName;
 import com.aliyun.mns.model.MessageSystemPropertyValue;
 import com.aliyun.mns.model.SystemPropertyType;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SendIT {
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestQueue queue = mns.queue();
 
     @Test
@@ -33,7 +33,7 @@ class SendIT {
     void sendResponsesHaveTheMessageIdAndADigestOfTheBody() {
         Answer sent = send("<MessageBody>aGVsbG8=</MessageBody>").is(201);
 
-        assertThat(Http.children(sent.root("Message"))).containsExactly("MessageId", "MessageBodyMD5");
+        assertThat(RawMns.children(sent.root("Message"))).containsExactly("MessageId", "MessageBodyMD5");
         assertThat(sent.text("MessageId")).matches("[0-9A-F]{32}");
         assertThat(sent.text("MessageBodyMD5")).isEqualTo("0733351879B2FA9BD05C7CA3061529C0");
         assertThat(send("<MessageBody>hello</MessageBody>").text("MessageBodyMD5"))
@@ -277,7 +277,7 @@ class SendIT {
                 .refused(400, "MalformedXML");
         http.post(
                         queue.messages(),
-                        "<m:Message xmlns:m='" + Http.NAMESPACE + "'><m:MessageBody>x</m:MessageBody></m:Message>")
+                        "<m:Message xmlns:m='" + RawMns.NAMESPACE + "'><m:MessageBody>x</m:MessageBody></m:Message>")
                 .is(201);
     }
 
@@ -290,7 +290,7 @@ class SendIT {
     }
 
     private Answer send(String content) {
-        return http.post(queue.messages(), "<Message xmlns=\"" + Http.NAMESPACE + "\">" + content + "</Message>");
+        return http.post(queue.messages(), "<Message xmlns=\"" + RawMns.NAMESPACE + "\">" + content + "</Message>");
     }
 
     private static String property(String name, String value, String type) {

@@ -2,7 +2,7 @@ package dev.polyqueue.api.mns.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -35,7 +35,7 @@ class SettingsIT {
     @Test
     void forwardedHeadersAreUsedOnlyIfTheSettingAllowsIt() {
         for (TestServer server : List.of(proxied, TestServer.shared())) {
-            Http http = new Http(server.url());
+            RawMns http = new RawMns(server.url());
             String path = "/queues/" + Mns.newName();
             Answer created = http.send(http.request(path)
                     .header("X-Forwarded-Proto", "https")

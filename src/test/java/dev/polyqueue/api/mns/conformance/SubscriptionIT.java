@@ -20,7 +20,7 @@ class SubscriptionIT {
     private static final String HERE = "http://127.0.0.1:1/here";
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final TestTopic topic = TestTopic.create(mns);
     private final String path = topic.path("s");
 
@@ -49,7 +49,7 @@ class SubscriptionIT {
     @Contract(value = "4.2", evidence = Evidence.ASSUMED)
     void subscriptionDocumentsHaveTenElementsInAFixedOrder() {
         http.put(path, subscription(HERE, "<FilterTag>red</FilterTag>")).is(201);
-        Http.Answer answer = http.get(path).is(200);
+        RawMns.Answer answer = http.get(path).is(200);
         answer.root("Subscription");
         assertThat(answer.children())
                 .containsExactly(
@@ -73,7 +73,7 @@ class SubscriptionIT {
     @Test
     void subscriptionsUseBackoffRetryXmlAndNoFilterTagByDefault() {
         http.put(path, subscription(HERE, "")).is(201);
-        Http.Answer answer = http.get(path).is(200);
+        RawMns.Answer answer = http.get(path).is(200);
         assertThat(answer.text("NotifyStrategy")).isEqualTo("BACKOFF_RETRY");
         assertThat(answer.text("NotifyContentFormat")).isEqualTo("XML");
         assertThat(answer.texts("FilterTag")).isEmpty();
@@ -125,7 +125,7 @@ class SubscriptionIT {
                                         + "<NotifyContentFormat>JSON</NotifyContentFormat>"))
                 .is(204);
 
-        Http.Answer answer = http.get(path).is(200);
+        RawMns.Answer answer = http.get(path).is(200);
         assertThat(answer.text("NotifyStrategy")).isEqualTo("EXPONENTIAL_DECAY_RETRY");
         assertThat(answer.text("FilterTag")).isEqualTo("red");
         assertThat(answer.text("Endpoint")).isEqualTo(HERE);

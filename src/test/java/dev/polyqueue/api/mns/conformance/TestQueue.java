@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A queue with methods for tests, which use the SDK or plain HTTP. */
-public record TestQueue(CloudQueue sdk, String name, Http http) {
+public record TestQueue(CloudQueue sdk, String name, RawMns http) {
 
     /** The path of the queue. */
     public String path() {

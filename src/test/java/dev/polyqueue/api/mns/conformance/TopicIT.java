@@ -19,7 +19,7 @@ class TopicIT {
     private static final String SIZE = "<Topic><MaximumMessageSize>%s</MaximumMessageSize></Topic>";
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final String name = TestTopic.newName();
     private final String path = "/topics/" + name;
 
@@ -60,7 +60,7 @@ class TopicIT {
     @Contract(value = "4.1", evidence = Evidence.ASSUMED)
     void topicDocumentsHaveSevenElementsInAFixedOrder() {
         http.put(path, "").is(201);
-        Http.Answer answer = http.get(path).is(200);
+        RawMns.Answer answer = http.get(path).is(200);
         answer.root("Topic");
         assertThat(answer.children())
                 .containsExactly(
@@ -87,7 +87,7 @@ class TopicIT {
 
         http.put(path + "?metaoverride=true", SIZE.formatted(2_048)).is(204);
 
-        Http.Answer answer = http.get(path).is(200);
+        RawMns.Answer answer = http.get(path).is(200);
         assertThat(answer.number("MaximumMessageSize")).isEqualTo(2_048);
         assertThat(answer.text("LoggingEnabled")).isEqualTo("True");
     }

@@ -6,7 +6,7 @@ import com.aliyun.mns.client.CloudQueue;
 import com.aliyun.mns.client.MNSClient;
 import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.QueueMeta;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TransportIT {
 
     private final Mns mns = Mns.shared();
-    private final Http http = mns.http();
+    private final RawMns http = mns.http();
     private final String name = Mns.newName();
     private final String path = "/queues/" + name;
 

@@ -9,7 +9,7 @@ import com.aliyun.mns.common.ServiceException;
 import com.aliyun.mns.common.auth.SignVersion;
 import com.aliyun.mns.model.Message;
 import com.aliyun.mns.model.QueueMeta;
-import dev.polyqueue.api.mns.conformance.Http.Answer;
+import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -223,7 +223,7 @@ class VerificationIT {
 
     private static Answer send(
             TestServer server, String method, String target, String date, String headers, String authorization) {
-        Http http = new Http(server.url());
+        RawMns http = new RawMns(server.url());
         HttpRequest.Builder request = http.request(target).method(method, BodyPublishers.noBody());
         if (date != null) {
             request.header("Date", date);

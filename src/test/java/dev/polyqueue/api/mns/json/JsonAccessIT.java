@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.aliyun.mns.client.MNSClient;
 import com.aliyun.mns.common.auth.SignVersion;
-import dev.polyqueue.api.mns.conformance.Http;
 import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.mns.conformance.RawMns;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -43,7 +43,7 @@ class JsonAccessIT {
             value = {"J5", "J6"},
             evidence = Evidence.OBSERVED)
     void theSignatureOfTheGeneratedSdkIsAccepted() {
-        owner.send(new Http(url)
+        owner.send(new RawMns(url)
                         .bare("/queues/q1/messages")
                         .header("x-mns-version", "2026-04-09")
                         .header("content-type", "application/json")
@@ -75,7 +75,7 @@ class JsonAccessIT {
         owner.send(signedSend().POST(BodyPublishers.ofString("{\"MessageBody\":\"forged\"}")))
                 .refused(400, "InvalidDigest");
         owner.send(signedSend().setHeader("authorization", "Bearer token")).refused(400, "InvalidAuthorizationHeader");
-        owner.send(new Http(url).bare(messages).header("x-mns-version", "2026-04-09"))
+        owner.send(new RawMns(url).bare(messages).header("x-mns-version", "2026-04-09"))
                 .refused(400, "MissingAuthorizationHeader");
 
         owner.get(messages + "?numOfMessages=16&peekonly=true").refused(404, "MessageNotExist");

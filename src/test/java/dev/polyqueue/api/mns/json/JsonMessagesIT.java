@@ -9,7 +9,7 @@ import com.aliyun.mns.model.Message;
 import com.aliyun.mns.model.MessagePropertyValue;
 import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.admin.testtools.CreatedAccount;
-import dev.polyqueue.api.mns.conformance.Http;
+import dev.polyqueue.api.mns.conformance.RawMns;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -241,7 +241,7 @@ class JsonMessagesIT {
                         .setHeader("content-type", "text/xml"))
                 .is(201);
 
-        Http http = new Http(smq.url());
+        RawMns http = new RawMns(smq.url());
         http.send(smq.request("POST", "/json" + ORDERS, "{'MessageBody':'x'}", 0)
                         .setHeader("x-mns-version", "2015-06-06"))
                 .refused(400, "MalformedXML");

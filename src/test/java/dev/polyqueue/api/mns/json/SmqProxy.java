@@ -7,7 +7,7 @@ import com.aliyun.mns.common.HttpMethod;
 import com.aliyun.mns.common.auth.MNSV4Signer;
 import com.aliyun.mns.common.http.RequestMessage;
 import com.aliyun.mns.common.utils.DateUtil;
-import dev.polyqueue.api.mns.conformance.Http;
+import dev.polyqueue.api.mns.conformance.RawMns;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 record SmqProxy(String url, String keyId, String secret) {
 
     /** A response. */
-    record Reply(Http.Answer answer) {
+    record Reply(RawMns.Answer answer) {
 
         /** Expects a status, and the headers that every response has. Returns the body. */
         JsonNode is(int status) {
@@ -76,7 +76,7 @@ record SmqProxy(String url, String keyId, String secret) {
     }
 
     Reply send(HttpRequest.Builder request) {
-        return new Reply(new Http(url).send(request));
+        return new Reply(new RawMns(url).send(request));
     }
 
     /** @param signedSecondsLater how much later than the {@code Date} header the signed time is */
@@ -98,7 +98,7 @@ record SmqProxy(String url, String keyId, String secret) {
                 "date",
                 DateUtil.formatRfc822Date(
                         Date.from(signed.getRequestDateTime().toInstant().minusSeconds(signedSecondsLater))));
-        HttpRequest.Builder request = new Http(url).bare(target).method(method, BodyPublishers.ofByteArray(body));
+        HttpRequest.Builder request = new RawMns(url).bare(target).method(method, BodyPublishers.ofByteArray(body));
         headers.forEach(request::header);
         return request;
     }

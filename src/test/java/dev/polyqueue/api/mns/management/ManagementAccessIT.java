@@ -3,7 +3,7 @@ package dev.polyqueue.api.mns.management;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.api.mns.conformance.Http;
+import dev.polyqueue.api.mns.conformance.RawMns;
 import dev.polyqueue.api.mns.management.Management.Style;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -78,7 +78,7 @@ class ManagementAccessIT {
     @Test
     @Contract(value = "M3", evidence = Evidence.ASSUMED)
     void aRequestNeedsASignatureAndACurrentTime() {
-        Http http = new Http(server.url());
+        RawMns http = new RawMns(server.url());
         String list = "/?Version=2022-01-19&Action=ListQueue";
         String signed = list + "&AccessKeyId=OWNER&Signature=x&Timestamp=";
         Instant now = Instant.now();

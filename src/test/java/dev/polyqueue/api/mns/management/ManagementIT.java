@@ -12,8 +12,8 @@ import com.aliyun.mns.model.RawTopicMessage;
 import com.aliyun.mns.model.SubscriptionMeta;
 import com.aliyun.mns.model.TopicMeta;
 import dev.polyqueue.admin.testtools.TestAccount;
-import dev.polyqueue.api.mns.conformance.Http;
 import dev.polyqueue.api.mns.conformance.Mns;
+import dev.polyqueue.api.mns.conformance.RawMns;
 import dev.polyqueue.api.mns.management.Management.RefusalException;
 import dev.polyqueue.api.mns.management.Management.Style;
 import dev.polyqueue.testing.Contract;
@@ -43,7 +43,7 @@ class ManagementIT {
     private final MNSClient sdk = Mns.client(server.url(), SignVersion.V2, account.number, "secret");
     private final Management api = client(Style.ACS3);
     private final Management terraform = client(Style.TERRAFORM);
-    private final Http http = new Http(server.url());
+    private final RawMns http = new RawMns(server.url());
 
     @AfterEach
     void close() {
@@ -513,13 +513,13 @@ class ManagementIT {
         }
     }
 
-    private Http.Answer post(String target, String form) {
+    private RawMns.Answer post(String target, String form) {
         return http.send(http.bare(target)
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(BodyPublishers.ofString(form)));
     }
 
-    private void refused(Http.Answer answer, int status, String code) {
+    private void refused(RawMns.Answer answer, int status, String code) {
         has(JsonMapper.shared().readTree(answer.body()), "{'Code':'%s','HostId':'%s'}".formatted(code, server.url()));
         assertThat(answer.status()).isEqualTo(status);
     }

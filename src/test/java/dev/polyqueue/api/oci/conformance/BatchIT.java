@@ -8,7 +8,7 @@ import com.oracle.bmc.queue.model.UpdateMessagesDetails;
 import com.oracle.bmc.queue.model.UpdateMessagesDetailsEntry;
 import com.oracle.bmc.queue.model.UpdateMessagesResult;
 import com.oracle.bmc.queue.requests.UpdateMessagesRequest;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.Collections;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BatchIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue();
     private final String path = "/queues/" + queue.id() + "/messages/actions/";
 

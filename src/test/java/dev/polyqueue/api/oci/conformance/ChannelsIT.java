@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChannelsIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue();
     private final String path = "/queues/" + queue.id() + "/channels";
 
@@ -140,7 +140,7 @@ class ChannelsIT {
         String page = "";
         int pages = 0;
         do {
-            Http.Answer answer = http.get(path + "?limit=2" + page).ok();
+            RawOci.Answer answer = http.get(path + "?limit=2" + page).ok();
             seen.addAll(answer.texts("/items", ""));
             page = answer.has("opc-next-page") ? "&page=" + answer.header("opc-next-page") : "";
             pages++;

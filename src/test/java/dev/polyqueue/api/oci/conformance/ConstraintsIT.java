@@ -2,7 +2,7 @@ package dev.polyqueue.api.oci.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -31,7 +31,7 @@ class ConstraintsIT {
     /** Stands for a text of 256 characters in the tables. */
     private static final String LONG = "LONG";
 
-    private final Http http = Oci.shared().http();
+    private final RawOci http = Oci.shared().http();
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -9,7 +9,7 @@ import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.responses.CreateQueueResponse;
 import com.oracle.bmc.queue.responses.GetQueueResponse;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest;
@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 class CreateQueueIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final String compartment = "ocid1.compartment.oc1.." + Oci.newName();
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class DeadLetterIT {
 
     private final Oci oci = Oci.withClock();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue(settings -> settings.deadLetterQueueDeliveryCount(2));
 
     @Test

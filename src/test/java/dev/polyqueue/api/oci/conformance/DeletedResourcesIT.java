@@ -144,7 +144,7 @@ class DeletedResourcesIT {
 
     /** The SDK on this class path is older than consumer groups. */
     private List<String> consumerGroups() {
-        Http http = Oci.shared().http();
+        RawOci http = Oci.shared().http();
         String authorization = """
                 Signature version="1",keyId="ocid1.tenancy.oc1..%s/u/f",algorithm="rsa-sha256",headers="date",\
                 signature="AA==\"""".formatted(account.tools.number);

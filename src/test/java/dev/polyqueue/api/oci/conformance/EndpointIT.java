@@ -7,7 +7,7 @@ import com.oracle.bmc.queue.QueueAdminClient;
 import com.oracle.bmc.queue.QueueClient;
 import com.oracle.bmc.queue.model.MessageMetadata;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EndpointIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
 
     @Test
     @Contract(
@@ -67,7 +67,7 @@ class EndpointIT {
         String url = "http://127.0.0.1:" + oci.server().port();
         TestQueue queue = oci.queue();
 
-        Http elsewhere = new Http(url);
+        RawOci elsewhere = new RawOci(url);
         assertThat(elsewhere
                         .get("/queues/" + queue.id())
                         .at("/messagesEndpoint")

@@ -21,7 +21,7 @@ class ErrorsIT {
     private static final String UNKNOWN = "ocid1.queue.oc1.local." + "a".repeat(60);
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue();
 
     @ParameterizedTest

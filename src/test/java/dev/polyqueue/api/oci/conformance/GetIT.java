@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.oracle.bmc.queue.model.GetMessage;
 import com.oracle.bmc.queue.model.PutMessage;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GetIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue(settings -> settings.retentionInSeconds(600));
     private final String path = "/queues/" + queue.id() + "/messages";
 
@@ -214,7 +214,7 @@ class GetIT {
             queue.put(content, content, content, content);
         }
 
-        Http.Answer first = oci.http().get("/queues/" + queue.id() + "/messages?limit=20&timeoutInSeconds=0");
+        RawOci.Answer first = oci.http().get("/queues/" + queue.id() + "/messages?limit=20&timeoutInSeconds=0");
 
         assertThat(first.body().length()).isLessThanOrEqualTo(2 * 1024 * 1024);
         assertThat(first.at("/messages").size()).isEqualTo(16);

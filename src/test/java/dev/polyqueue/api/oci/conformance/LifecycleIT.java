@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LifecycleIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue();
 
     @Test

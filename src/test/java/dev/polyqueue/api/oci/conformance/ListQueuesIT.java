@@ -6,7 +6,7 @@ import com.oracle.bmc.queue.model.QueueSummary;
 import com.oracle.bmc.queue.model.SortOrder;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.responses.ListQueuesResponse;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ListQueuesIT {
 
     private final Oci oci = Oci.withClock();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final String compartment = "ocid1.compartment.oc1.." + Oci.newName();
     private final String path = "/queues?compartmentId=" + compartment;
     private final List<String> ids = new ArrayList<>();

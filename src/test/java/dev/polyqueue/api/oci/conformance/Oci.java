@@ -74,8 +74,8 @@ public final class Oci {
         return data;
     }
 
-    public Http http() {
-        return new Http(server.url());
+    public RawOci http() {
+        return new RawOci(server.url());
     }
 
     public static String newName() {

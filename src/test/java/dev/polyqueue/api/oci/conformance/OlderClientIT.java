@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class OlderClientIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = new TestQueue(
             oci.data(),
             created(http.post(
@@ -88,7 +88,7 @@ class OlderClientIT {
                 .intValue();
     }
 
-    private String created(Http.Answer answer) {
+    private String created(RawOci.Answer answer) {
         return oci.done(answer.accepted());
     }
 }

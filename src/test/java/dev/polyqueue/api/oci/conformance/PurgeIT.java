@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PurgeIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue =
             oci.queue(settings -> settings.deadLetterQueueDeliveryCount(1).visibilityInSeconds(3_600));
 

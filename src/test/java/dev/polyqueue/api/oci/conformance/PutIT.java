@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.oracle.bmc.queue.model.GetMessage;
 import com.oracle.bmc.queue.model.PutMessage;
 import com.oracle.bmc.queue.model.PutMessagesDetailsEntry;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 class PutIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue(settings -> settings.retentionInSeconds(600));
     private final String path = "/queues/" + queue.id() + "/messages";
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.oracle.bmc.queue.model.CreateQueueDetails;
 import com.oracle.bmc.queue.requests.CreateQueueRequest;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class RetryTokenIT {
 
     private final Oci oci = Oci.withClock();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final String name = Oci.newName();
     private final String token = "token-of-" + name;
 

@@ -2,7 +2,7 @@ package dev.polyqueue.api.oci.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -48,14 +48,14 @@ class SettingsIT {
     }
 
     private static String create(TestServer server) {
-        Http http = new Http(server.url());
+        RawOci http = new RawOci(server.url());
         String work = http.post("/queues", "{\"displayName\":\"q\",\"compartmentId\":\"c\"}")
                 .accepted();
         return http.get("/workRequests/" + work).at("/resources/0/identifier").stringValue();
     }
 
     private static Answer forwarded(TestServer server, String id) {
-        Http http = new Http(server.url());
+        RawOci http = new RawOci(server.url());
         HttpRequest.Builder request = http.request("/queues/" + id)
                 .header("X-Forwarded-Proto", "https")
                 .header("X-Forwarded-Host", "proxy.example")

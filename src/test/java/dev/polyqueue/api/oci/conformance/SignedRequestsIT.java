@@ -9,7 +9,7 @@ import com.oracle.bmc.http.signing.DefaultRequestSigner;
 import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.queue.QueueAdminClient;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -98,7 +98,7 @@ class SignedRequestsIT {
         Map<String, List<String>> sent =
                 Map.of("content-type", List.of("application/json"), "content-length", List.of(CREATE.length() + ""));
         Map<String, String> signed = DefaultRequestSigner.createRequestSigner(Clients.caller())
-                .signRequest(URI.create(server.url() + Http.VERSION + "/queues"), "POST", sent, CREATE);
+                .signRequest(URI.create(server.url() + RawOci.VERSION + "/queues"), "POST", sent, CREATE);
         HttpRequest.Builder request = oci.http().request(path).POST(BodyPublishers.ofString(body));
         request.header("content-type", "application/json");
         signed.forEach((name, value) -> {

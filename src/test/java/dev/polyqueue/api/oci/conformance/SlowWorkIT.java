@@ -3,7 +3,7 @@ package dev.polyqueue.api.oci.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -22,7 +22,7 @@ class SlowWorkIT {
     private static final Duration WORK = Duration.ofHours(1);
 
     private static Oci oci;
-    private static Http http;
+    private static RawOci http;
 
     @BeforeAll
     static void start() {

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 class StatsIT {
 
     private final Oci oci = Oci.withClock();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue();
     private final String path = "/queues/" + queue.id() + "/stats";
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.oracle.bmc.queue.model.Queue;
 import com.oracle.bmc.queue.model.UpdateQueueDetails;
 import com.oracle.bmc.queue.requests.UpdateQueueRequest;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UpdateQueueIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final TestQueue queue = oci.queue(settings ->
             settings.visibilityInSeconds(40).freeformTags(Map.of("a", "b")).customEncryptionKeyId("ocid1.key.oc1..k"));
     private final String path = "/queues/" + queue.id();

@@ -17,7 +17,7 @@ import com.oracle.bmc.queue.requests.ListWorkRequestsRequest;
 import com.oracle.bmc.queue.responses.GetWorkRequestResponse;
 import com.oracle.bmc.waiter.FixedTimeDelayStrategy;
 import com.oracle.bmc.waiter.MaxAttemptsTerminationStrategy;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 class WorkRequestIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final String compartment = "ocid1.compartment.oc1.." + Oci.newName();
 
     @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.Tenancies;
-import dev.polyqueue.api.oci.conformance.Http;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
@@ -30,12 +30,12 @@ class SlowConsumerGroupsIT {
     private static final Duration WORK = Duration.ofHours(1);
 
     private static TestServer server;
-    private static Http http;
+    private static RawOci http;
 
     @BeforeAll
     static void start() {
         server = SharedServer.LIMITED.get();
-        http = new Http(server.url());
+        http = new RawOci(server.url());
     }
 
     @Test

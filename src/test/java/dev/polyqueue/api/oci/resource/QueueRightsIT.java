@@ -6,8 +6,8 @@ import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
 import com.oracle.bmc.auth.StringPrivateKeySupplier;
 import com.oracle.bmc.http.signing.DefaultRequestSigner;
 import dev.polyqueue.api.oci.conformance.Clients;
-import dev.polyqueue.api.oci.conformance.Http;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.api.oci.web.OciHandlerMapping;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
@@ -50,7 +50,7 @@ class QueueRightsIT {
         for (var mapping : mappings) {
             String method =
                     mapping.getMethodsCondition().getMethods().iterator().next().name();
-            String path = mapping.getPatternValues().iterator().next().substring(Http.VERSION.length());
+            String path = mapping.getPatternValues().iterator().next().substring(RawOci.VERSION.length());
             if (!path.contains("{queueId}") && !path.contains("{consumerGroupId}") && method.equals("GET")) {
                 continue; // lists and work requests
             }
@@ -113,7 +113,7 @@ class QueueRightsIT {
 
     @Test
     void unsignedRequestsAreRefusedBeforeTheirUrlIsValidated() {
-        Http http = new Http(server.url());
+        RawOci http = new RawOci(server.url());
         for (String target : List.of("/nowhere", "/queues?id=%ff", "/queues/x/actions/purge")) {
             http.get(target).refused(401, "NotAuthenticated");
         }
@@ -132,7 +132,7 @@ class QueueRightsIT {
     }
 
     private static Answer send(String user, String method, String target, String body) {
-        Http http = new Http(server.url());
+        RawOci http = new RawOci(server.url());
         HttpRequest.Builder request = http.request(target).method(method, BodyPublishers.ofString(body));
         DefaultRequestSigner.createRequestSigner(SimpleAuthenticationDetailsProvider.builder()
                         .tenantId("t")

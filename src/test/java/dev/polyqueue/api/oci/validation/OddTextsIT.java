@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.api.oci.OciJson;
-import dev.polyqueue.api.oci.conformance.Http;
+import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
         evidence = Evidence.ASSUMED)
 class OddTextsIT {
 
-    private final Http http = new Http(TestServer.shared().url());
+    private final RawOci http = new RawOci(TestServer.shared().url());
     private final String compartment = UUID.randomUUID().toString();
 
     @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.oci.Ocid;
 import dev.polyqueue.api.oci.Tenancies;
-import dev.polyqueue.api.oci.conformance.Http;
-import dev.polyqueue.api.oci.conformance.Http.Answer;
+import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.workrequest.WorkRequest;
@@ -28,7 +28,7 @@ class CreationIT {
     private final TestServer server = TestServer.shared();
     private final WorkRequestService works = server.bean(WorkRequestService.class);
     private final QueueService queues = server.bean(QueueService.class);
-    private final Http http = new Http(server.url());
+    private final RawOci http = new RawOci(server.url());
     private final String token = UUID.randomUUID().toString();
     private final String compartment = "compartment-of-" + token;
 

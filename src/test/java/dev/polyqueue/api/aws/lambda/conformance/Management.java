@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,8 +35,6 @@ record Management(Sns aws, LambdaClient client) {
     static final String MAPPINGS = "/2015-03-31/event-source-mappings";
 
     private static final AtomicLong ACCOUNTS = new AtomicLong(506_000_000_000L);
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** On a server where every function has an endpoint, at which nothing listens. */
     static Management newAccount() {
@@ -93,18 +89,13 @@ record Management(Sns aws, LambdaClient client) {
 
     /** Sends what the SDK would not, without a content type. */
     HttpResponse<String> send(String method, String target, String body, String... headers) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(aws.server.url() + target))
+        HttpRequest.Builder request = Http.request(aws.server.url() + target)
                 .method(method, BodyPublishers.ofString(body))
                 .header(
                         "Authorization",
                         "AWS4-HMAC-SHA256 Credential=%s/20260101/%s/lambda/aws4_request, SignedHeaders=host, Signature=0"
                                 .formatted(aws.account, Sns.REGION));
-        try {
-            return HTTP.send(
-                    (headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        return Http.send(headers.length == 0 ? request : request.headers(headers));
     }
 
     /** Expects an error, and returns an assertion about its text. */

@@ -5,7 +5,7 @@ import static dev.polyqueue.api.aws.sns.conformance.Sns.assertInvalid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -23,7 +23,7 @@ class ConfirmationIT {
 
     private final Sns sns = Sns.newAccount();
     private final String topic = sns.topic();
-    private final Http http = new Http(sns.server);
+    private final RawSqs http = new RawSqs(sns.server);
 
     @AutoClose
     private final Receiver receiver = new Receiver();
@@ -135,7 +135,7 @@ class ConfirmationIT {
         String link = "/?Action=ConfirmSubscription&Token=" + token(post(1)) + "&TopicArn=";
 
         for (String altered : List.of(topic.replace(Sns.REGION, "us-west-2"), topic.replace(Sns.REGION, ""), "topic")) {
-            Http.Answer refused = http.get(link + altered);
+            RawSqs.Answer refused = http.get(link + altered);
             assertThat(refused.status()).as(altered).isEqualTo(400);
             assertThat(refused.body())
                     .contains("<Code>InvalidParameter</Code>", "<Message>Invalid parameter: Topic</Message>");

@@ -7,16 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.polyqueue.api.aws.Leniency;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.LogCapture;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -76,7 +73,7 @@ class LeniencyIT {
     }
 
     @Test
-    void theServerlessOfflineQueueIsCreatedOnlyByALenientServer() throws Exception {
+    void theServerlessOfflineQueueIsCreatedOnlyByALenientServer() {
         assertThat(sendAsThePlugin(lenient.server).statusCode()).isEqualTo(200);
         assertThat(sendAsThePlugin(lenient.server).statusCode()).isEqualTo(200);
         assertThat(lenient.sqs
@@ -125,8 +122,8 @@ class LeniencyIT {
                         refused -> assertThat(refused).contains("POLYQUEUE_AWS_LENIENT=true"));
     }
 
-    private HttpResponse<String> sendAsThePlugin(TestServer server) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url()))
+    private HttpResponse<String> sendAsThePlugin(TestServer server) {
+        HttpRequest request = Http.request(server.url())
                 .header("Content-Type", "application/x-amz-json-1.0")
                 .header("X-Amz-Target", "AmazonSQS.CreateQueue")
                 .header(
@@ -135,6 +132,6 @@ class LeniencyIT {
                                 .formatted(strict.account, Sns.REGION))
                 .POST(BodyPublishers.ofString(REQUEST_OF_THE_PLUGIN))
                 .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+        return Http.send(request);
     }
 }

@@ -5,8 +5,8 @@ import static dev.polyqueue.api.aws.sns.conformance.Sns.assertInvalid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http;
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest;
@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.sts.model.StsException;
 class WireIT {
 
     private final Sns sns = Sns.newAccount();
-    private final Http http = new Http(sns.server);
+    private final RawSqs http = new RawSqs(sns.server);
 
     private Answer signed(String service, String form) {
         return http.send(http.request("/")

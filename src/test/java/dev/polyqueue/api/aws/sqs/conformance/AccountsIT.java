@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -18,14 +18,14 @@ class AccountsIT {
     private static final String OWNER = "111122223333";
     private static final String OTHER = "444455556666";
 
-    private final Http http = new Http(TestServer.shared());
+    private final RawSqs http = new RawSqs(TestServer.shared());
     private final String name = Sqs.newName();
 
     @Test
     @Contract(value = "1.9", evidence = Evidence.ASSUMED)
     void eachAccountAndRegionCanHaveAQueueOfTheSameName() {
         List<String> bodies = List.of("a", "b", "c");
-        List<Http.Caller> callers =
+        List<RawSqs.Caller> callers =
                 List.of(http.as(OWNER, "eu-west-1"), http.as(OWNER, "eu-west-2"), http.as(OTHER, "eu-west-1"));
         for (int i = 0; i < 3; i++) {
             callers.get(i).form("/", "Action=CreateQueue&QueueName=" + name);
@@ -43,8 +43,8 @@ class AccountsIT {
 
     @Test
     void aQueueUrlContainsTheAccountOfTheQueueOwner() {
-        Http.Caller owner = http.as(OWNER, "eu-west-1");
-        Http.Caller other = http.as(OTHER, "eu-west-1");
+        RawSqs.Caller owner = http.as(OWNER, "eu-west-1");
+        RawSqs.Caller other = http.as(OTHER, "eu-west-1");
         owner.form("/", "Action=CreateQueue&QueueName=" + name);
 
         Answer url = other.form("/", "Action=GetQueueUrl&QueueName=" + name + "&QueueOwnerAWSAccountId=" + OWNER);
@@ -98,7 +98,7 @@ class AccountsIT {
     @Test
     @Contract(value = "2", evidence = Evidence.ASSUMED)
     void requestErrorsAreReportedInAFixedOrder() {
-        Http.Caller owner = http.as(OWNER, "eu-west-1");
+        RawSqs.Caller owner = http.as(OWNER, "eu-west-1");
         owner.form("/", "Action=CreateQueue&QueueName=" + name);
         String queue = "&QueueUrl=" + name;
 

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Contract(value = "2", evidence = Evidence.REPORTED)
 class ConstraintsIT {
 
-    private static final Http HTTP = new Http(TestServer.shared());
+    private static final RawSqs HTTP = new RawSqs(TestServer.shared());
     private static final String QUEUE = Sqs.newName();
     private static final String SOURCE = "'SourceArn':'arn:aws:sqs:us-east-1:000000000000:" + QUEUE + "'";
     private static final String ID_RULE =

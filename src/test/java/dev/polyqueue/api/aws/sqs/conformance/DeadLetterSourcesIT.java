@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class DeadLetterSourcesIT {
 
     private final Sqs sqs = Sqs.shared();
-    private final Http.Caller http = new Http(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
+    private final RawSqs.Caller http = new RawSqs(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
     private final String deadLetters = sqs.standard();
 
     @Test

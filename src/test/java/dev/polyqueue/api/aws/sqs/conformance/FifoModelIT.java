@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sqs.conformance.FifoModel.Entry;
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -25,7 +25,7 @@ class FifoModelIT {
     private static final String QUEUE = "{\"QueueUrl\":\"model.fifo\"";
 
     private final Sqs sqs = Sqs.withClock();
-    private final Http.Caller http = new Http(sqs.server).as(sqs.account, Sqs.REGION);
+    private final RawSqs.Caller http = new RawSqs(sqs.server).as(sqs.account, Sqs.REGION);
     private final FifoModel model = new FifoModel();
     private int sent;
 

@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
         evidence = Evidence.ASSUMED)
 class HttpIT {
 
-    private final Http http = new Http(TestServer.shared());
+    private final RawSqs http = new RawSqs(TestServer.shared());
     private final String queue = Sqs.newName();
     private final String path = "/000000000000/" + queue;
 

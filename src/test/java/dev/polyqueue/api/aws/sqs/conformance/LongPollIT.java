@@ -53,14 +53,14 @@ class LongPollIT {
             evidence = Evidence.REPORTED)
     void aNewMessageEndsALongPollInTheQueryProtocol() throws Exception {
         String path = URI.create(sqs.standard()).getPath();
-        Http.Caller http = new Http(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
-        CompletableFuture<Http.Answer> poll =
+        RawSqs.Caller http = new RawSqs(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
+        CompletableFuture<RawSqs.Answer> poll =
                 CompletableFuture.supplyAsync(() -> http.form(path, "Action=ReceiveMessage&WaitTimeSeconds=20"));
         awaitWaiting(1);
 
         http.form(path, "Action=SendMessage&MessageBody=hi");
 
-        Http.Answer answer = poll.get(15, TimeUnit.SECONDS);
+        RawSqs.Answer answer = poll.get(15, TimeUnit.SECONDS);
         assertThat(answer.xml("Body")).isEqualTo("hi");
         assertThat(answer.header("Content-Type")).isEqualTo("text/xml");
     }

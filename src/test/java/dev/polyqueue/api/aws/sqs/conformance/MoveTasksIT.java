@@ -28,7 +28,7 @@ class MoveTasksIT {
     private static final int BACKLOG = 60;
 
     private final Sqs sqs = Sqs.shared();
-    private final Http.Caller http = new Http(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
+    private final RawSqs.Caller http = new RawSqs(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
     private final String deadLetters = sqs.standard();
     private final String deadLetterArn = sqs.arn(deadLetters);
 
@@ -277,12 +277,12 @@ class MoveTasksIT {
                         "Action=StartMessageMoveTask&MaxNumberOfMessagesPerSecond=1&SourceArn=" + deadLetterArn
                                 + "&DestinationArn=" + destination)
                 .xml("TaskHandle");
-        Http.Answer listed = http.form("/", "Action=ListMessageMoveTasks&SourceArn=" + deadLetterArn);
+        RawSqs.Answer listed = http.form("/", "Action=ListMessageMoveTasks&SourceArn=" + deadLetterArn);
         assertThat(listed.xmls("ListMessageMoveTasksResultEntry")).hasSize(1);
         assertThat(listed.xml("TaskHandle")).isEqualTo(handle);
         assertThat(listed.xml("Status")).isEqualTo("RUNNING");
         assertThat(listed.xml("ApproximateNumberOfMessagesToMove")).isEqualTo(String.valueOf(BACKLOG));
-        Http.Answer cancelled = http.form("/", "Action=CancelMessageMoveTask&TaskHandle=" + handle);
+        RawSqs.Answer cancelled = http.form("/", "Action=CancelMessageMoveTask&TaskHandle=" + handle);
         assertThat(Integer.parseInt(cancelled.xml("ApproximateNumberOfMessagesMoved")))
                 .isBetween(0, BACKLOG - 1);
         awaitStatus("CANCELLED");

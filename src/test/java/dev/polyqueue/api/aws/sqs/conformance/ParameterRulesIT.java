@@ -17,13 +17,13 @@ import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 class ParameterRulesIT {
 
     private final Sqs sqs = Sqs.shared();
-    private final Http.Caller caller = new Http(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
+    private final RawSqs.Caller caller = new RawSqs(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
     private final String queue = sqs.create(Map.of("MaximumMessageSize", "1024"));
 
     @ParameterizedTest
     @CsvSource({"MessageAttribute, a, user", "MessageSystemAttribute, AWSTraceHeader, system"})
     void twoMessageAttributesWithTheSameNameAreRefused(String list, String name, String kind) {
-        Http.Answer answer =
+        RawSqs.Answer answer =
                 form("SendMessage&MessageBody=x" + attribute(list + ".1", name) + attribute(list + ".2", name));
 
         assertRefused("Message (" + kind + ") attribute name '" + name + "' already exists.", answer);
@@ -40,7 +40,7 @@ class ParameterRulesIT {
                 + attribute("#2.MessageAttribute.1", "a")
                 + attribute("#2.MessageAttribute.2", "A");
 
-        Http.Answer answer = form("SendMessageBatch" + entries.replace("#", "SendMessageBatchRequestEntry."));
+        RawSqs.Answer answer = form("SendMessageBatch" + entries.replace("#", "SendMessageBatchRequestEntry."));
 
         assertThat(answer.xmls("Message")).containsExactly("Message (user) attribute name 'a' already exists.");
         assertThat(sqs.bodies(queue)).containsExactly("sent");
@@ -104,7 +104,7 @@ class ParameterRulesIT {
     @Test
     @Contract(value = "1.1", evidence = Evidence.ASSUMED)
     void integersCanEndInPointZeroAndBase64CanHaveLineBreaks() {
-        Http.Answer answer = caller.json("SendMessage", """
+        RawSqs.Answer answer = caller.json("SendMessage", """
                 {"QueueUrl":"%s","MessageBody":"x","DelaySeconds":0.0,
                  "MessageAttributes":{"a":{"DataType":"Binary","BinaryValue":"AQID\\r\\nBA==\\n"}}}""".formatted(queue));
 
@@ -125,7 +125,7 @@ class ParameterRulesIT {
                 .isEmpty();
     }
 
-    private Http.Answer form(String actionAndPairs) {
+    private RawSqs.Answer form(String actionAndPairs) {
         return caller.form("/", "QueueUrl=" + queue + "&Action=" + actionAndPairs);
     }
 
@@ -133,7 +133,7 @@ class ParameterRulesIT {
         return "&%1$s.Name=%2$s&%1$s.Value.DataType=String&%1$s.Value.StringValue=v".formatted(prefix, name);
     }
 
-    private static void assertRefused(String text, Http.Answer answer) {
+    private static void assertRefused(String text, RawSqs.Answer answer) {
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.xml("Code")).isEqualTo("InvalidParameterValue");
         assertThat(answer.xml("Message")).isEqualTo(text);

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -24,7 +24,7 @@ class PeekIT {
     private static final String PEEK = "/_aws/sqs/messages";
 
     private final Sqs sqs = Sqs.shared();
-    private final Http http = new Http(TestServer.shared());
+    private final RawSqs http = new RawSqs(TestServer.shared());
     private final String name = Sqs.newName();
     private final String url =
             sqs.client.createQueue(queue -> queue.queueName(name)).queueUrl();

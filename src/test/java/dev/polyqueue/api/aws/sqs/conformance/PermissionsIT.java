@@ -4,7 +4,7 @@ import static dev.polyqueue.api.aws.sqs.conformance.Sqs.assertError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.protocol.Json;
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.Collections;
@@ -23,7 +23,7 @@ class PermissionsIT {
     private static final String INVALID = "InvalidParameterValue";
 
     private final Sqs sqs = Sqs.shared();
-    private final Http.Caller caller = new Http(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
+    private final RawSqs.Caller caller = new RawSqs(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
     private final String queue = sqs.standard();
     private final String arn = sqs.arn(queue);
 

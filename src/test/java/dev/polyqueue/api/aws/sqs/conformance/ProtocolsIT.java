@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -45,7 +45,7 @@ class ProtocolsIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final Http http = new Http(TestServer.shared());
+    private final RawSqs http = new RawSqs(TestServer.shared());
     private final String queue = Sqs.newName();
 
     ProtocolsIT() {

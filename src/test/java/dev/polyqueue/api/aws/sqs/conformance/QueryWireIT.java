@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -22,7 +22,7 @@ class QueryWireIT {
     private static final String UUID_PATTERN = "[0-9a-f-]{36}";
     private static final String NAMESPACE = " xmlns=\"http://queue.amazonaws.com/doc/2012-11-05/\"";
 
-    private final Http http = new Http(TestServer.shared());
+    private final RawSqs http = new RawSqs(TestServer.shared());
     private final String queue = Sqs.newName();
     private final String path = "/" + ACCOUNT + "/" + queue;
 

@@ -2,7 +2,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -43,12 +43,12 @@ class SignedRequestsIT {
     private static final String JSON = "application/x-amz-json-1.0";
 
     private static TestServer server;
-    private static Http http;
+    private static RawSqs http;
 
     @BeforeAll
     static void start() {
         server = SharedServer.SIGNED.get();
-        http = new Http(server);
+        http = new RawSqs(server);
     }
 
     /** All 23 actions, with texts that need escapes. */

@@ -61,7 +61,7 @@ class StrictIT {
     @Contract(value = "1.8", evidence = Evidence.ASSUMED)
     void thePathPrefixOfQueueUrlsIsOptionalInRequests() {
         String path = URI.create(sqs.standard()).getPath();
-        Http.Caller http = new Http(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
+        RawSqs.Caller http = new RawSqs(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
 
         for (String sent : List.of(path, path.substring("/queues".length()))) {
             assertThat(http.form(sent, "Action=SendMessage&MessageBody=hi").status())

@@ -18,9 +18,9 @@ import software.amazon.awssdk.services.sqs.model.QueueNameExistsException;
 class TagsIT {
 
     private final Sqs sqs = Sqs.shared();
-    private final Http http = new Http(sqs.server);
+    private final RawSqs http = new RawSqs(sqs.server);
     private final String queue = sqs.standard();
-    private final Http.Caller caller = http.as(Sqs.ACCOUNT, Sqs.REGION);
+    private final RawSqs.Caller caller = http.as(Sqs.ACCOUNT, Sqs.REGION);
 
     @Test
     @Contract(value = "2.20", evidence = Evidence.ASSERTED)

@@ -3,7 +3,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 import static dev.polyqueue.api.aws.sqs.conformance.Sqs.assertError;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.polyqueue.api.aws.sqs.conformance.Http.Answer;
+import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -24,8 +24,8 @@ class TrapsIT {
             + "\"Action\" : \"*\" , \"Resource\" : \"*\" } }";
 
     private final Sqs sqs = Sqs.withClock();
-    private final Http http = new Http(sqs.server);
-    private final Http.Caller caller = http.as(sqs.account, Sqs.REGION);
+    private final RawSqs http = new RawSqs(sqs.server);
+    private final RawSqs.Caller caller = http.as(sqs.account, Sqs.REGION);
 
     @Test
     @Contract(

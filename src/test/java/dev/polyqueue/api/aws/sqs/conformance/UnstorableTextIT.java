@@ -19,7 +19,7 @@ class UnstorableTextIT {
     private final Sqs sqs = Sqs.shared();
     private final String queue = sqs.standard();
     private final String arn = sqs.arn(queue);
-    private final Http http = new Http(sqs.server);
+    private final RawSqs http = new RawSqs(sqs.server);
 
     @ParameterizedTest
     @CsvSource({
@@ -66,7 +66,7 @@ class UnstorableTextIT {
     @Contract(value = "3.4", evidence = Evidence.ASSUMED)
     void aDeadLetterQueueArnWithANulCharacterIsRefused() {
         String policy = "{\\\"deadLetterTargetArn\\\":\\\"" + arn + "\\\\u0000\\\",\\\"maxReceiveCount\\\":1}";
-        Http.Answer answer = http.as(Sqs.ACCOUNT, Sqs.REGION)
+        RawSqs.Answer answer = http.as(Sqs.ACCOUNT, Sqs.REGION)
                 .json(
                         "SetQueueAttributes",
                         "{\"QueueUrl\":\"" + queue + "\",\"Attributes\":{\"RedrivePolicy\":\"" + policy + "\"}}");

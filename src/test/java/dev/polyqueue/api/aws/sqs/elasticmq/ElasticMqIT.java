@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.provisioning.SdkClients;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +30,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** A server that is started as ElasticMQ is, among the variables of other programs. */
 @Slow
 class ElasticMqIT {
-
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private static ServerProcess server;
     private static SqsClient sqs;
@@ -78,11 +74,6 @@ class ElasticMqIT {
         return sqs.listQueues(list -> list.queueNamePrefix(prefix)).queueUrls();
     }
 
-    private static HttpResponse<String> get(String url) {
-        return HTTP.sendAsync(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString())
-                .join();
-    }
-
     @Test
     void aSloppyFileStartsTheServerWithWarnings() {
         assertThat(urls(""))
@@ -113,7 +104,7 @@ class ElasticMqIT {
 
     @Test
     void healthIsOk() {
-        HttpResponse<String> health = get(server.url() + "/health");
+        HttpResponse<String> health = Http.get(server.url() + "/health");
         assertThat(health.statusCode()).isEqualTo(200);
         assertThat(health.body()).isEqualTo("OK");
     }
@@ -127,14 +118,15 @@ class ElasticMqIT {
         sqs.receiveMessage(wanted -> wanted.queueUrl(url).visibilityTimeout(600));
 
         JsonMapper json = JsonMapper.shared();
-        assertThat(json.readTree(get(server.url() + "/statistics/queues").body()))
+        assertThat(json.readTree(Http.get(server.url() + "/statistics/queues").body()))
                 .contains(json.readTree("""
                         {"name": "counted", "statistics": {"approximateNumberOfVisibleMessages": 2,
                           "approximateNumberOfInvisibleMessages": 1, "approximateNumberOfMessagesDelayed": 3}}"""));
-        assertThat(get(server.url() + "/statistics/queues/counted").body())
+        assertThat(Http.get(server.url() + "/statistics/queues/counted").body())
                 .startsWith("{\"name\":\"counted\",\"attributes\":{")
                 .contains("\"ApproximateNumberOfMessages\":\"2\"");
-        assertThat(get(server.url() + "/statistics/queues/none").statusCode()).isEqualTo(404);
+        assertThat(Http.get(server.url() + "/statistics/queues/none").statusCode())
+                .isEqualTo(404);
     }
 
     @Test
@@ -173,7 +165,7 @@ class ElasticMqIT {
     void invalidNamesAndPeeksCreateNothing() {
         assertThatThrownBy(() -> sqs.getQueueUrl(queue -> queue.queueName("never.valid")))
                 .isInstanceOf(QueueDoesNotExistException.class);
-        assertThat(get(server.url() + "/_aws/sqs/messages/eu-west-1/123456789012/never")
+        assertThat(Http.get(server.url() + "/_aws/sqs/messages/eu-west-1/123456789012/never")
                         .statusCode())
                 .isEqualTo(400);
         assertThat(urls("never")).isEmpty();
@@ -199,8 +191,9 @@ class ElasticMqIT {
                             assertThatThrownBy(() -> send(client, url)).isInstanceOf(QueueDoesNotExistException.class));
             assertThat(reader.listQueues().queueUrls()).containsExactly(account + "own-1");
 
-            assertThat(get(secured.url() + "/health").statusCode()).isEqualTo(401);
-            assertThat(get(secured.url() + "/statistics/queues").statusCode()).isEqualTo(401);
+            assertThat(Http.get(secured.url() + "/health").statusCode()).isEqualTo(401);
+            assertThat(Http.get(secured.url() + "/statistics/queues").statusCode())
+                    .isEqualTo(401);
         }
     }
 

@@ -8,8 +8,8 @@ import com.oracle.bmc.queue.model.ConsumerGroupsCapabilityDetails;
 import com.oracle.bmc.queue.model.LargeMessagesCapabilityDetails;
 import com.oracle.bmc.queue.model.QueueCapability;
 import com.oracle.bmc.queue.requests.ListQueuesRequest;
-import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
@@ -28,7 +28,7 @@ class CapabilitiesIT {
             LargeMessagesCapabilityDetails.builder().build();
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
 
     @Test
     @Contract(

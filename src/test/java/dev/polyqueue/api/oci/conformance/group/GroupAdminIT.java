@@ -11,8 +11,8 @@ import com.oracle.bmc.queue.model.WorkRequest;
 import com.oracle.bmc.queue.requests.CreateConsumerGroupRequest;
 import com.oracle.bmc.queue.requests.DeleteConsumerGroupRequest;
 import com.oracle.bmc.queue.requests.GetConsumerGroupRequest;
-import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 class GroupAdminIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final GroupQueue queue = GroupQueue.create(oci);
 
     @Test

@@ -6,8 +6,8 @@ import com.oracle.bmc.queue.model.ConsumerGroup;
 import com.oracle.bmc.queue.model.ConsumerGroupSummary;
 import com.oracle.bmc.queue.model.SortOrder;
 import com.oracle.bmc.queue.requests.ListConsumerGroupsRequest;
-import dev.polyqueue.api.oci.conformance.Http;
 import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 class GroupListIT {
 
     private final Oci oci = Oci.shared();
-    private final Http http = oci.http();
+    private final RawOci http = oci.http();
     private final GroupQueue queue = GroupQueue.create(oci);
     private final TestGroup second = queue.group(details -> details.displayName("second"));
     private final TestGroup third =

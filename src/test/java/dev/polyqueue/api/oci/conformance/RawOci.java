@@ -2,13 +2,11 @@ package dev.polyqueue.api.oci.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
+import dev.polyqueue.testing.Http;
+import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -17,19 +15,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Raw HTTP requests, for what the SDK never sends or shows. Paths start after the API version. */
-public final class Http {
+public final class RawOci {
 
     /** The API version, which clients put between the endpoint and the path. */
     public static final String VERSION = "/20210201";
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final HttpClient CLIENT =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final String url;
 
-    public Http(String url) {
+    public RawOci(String url) {
         this.url = url;
     }
 
@@ -112,7 +108,7 @@ public final class Http {
 
     /** Requests a path outside the OCI API. */
     public Answer outside(String path) {
-        return send(HttpRequest.newBuilder(URI.create(url + path)));
+        return send(Http.request(url + path));
     }
 
     public Answer post(String path, String json) {
@@ -128,16 +124,17 @@ public final class Http {
     }
 
     public HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(url + VERSION + path)).timeout(TIMEOUT);
+        return Http.request(url + VERSION + path).timeout(TIMEOUT);
     }
 
     public Answer send(HttpRequest.Builder request) {
         try {
-            return new Answer(CLIENT.send(request.build(), BodyHandlers.ofString()));
-        } catch (HttpTimeoutException silence) {
-            throw new AssertionError("no response in time; all threads: " + stacks(), silence);
-        } catch (IOException | InterruptedException failure) {
-            throw new AssertionError(failure);
+            return new Answer(Http.send(request));
+        } catch (UncheckedIOException failure) {
+            if (failure.getCause() instanceof HttpTimeoutException) {
+                throw new AssertionError("no response in time; all threads: " + stacks(), failure);
+            }
+            throw failure;
         }
     }
 

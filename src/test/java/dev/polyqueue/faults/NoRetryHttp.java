@@ -22,7 +22,7 @@ import org.apache.hc.core5.util.Timeout;
  *
  * @param timeout after which the client hangs up
  */
-record Http(CloseableHttpClient client, String serverUrl, Duration timeout) {
+record NoRetryHttp(CloseableHttpClient client, String serverUrl, Duration timeout) {
 
     private static final int MAX_CONNECTIONS = 200;
     private static final Pattern ERROR_CODE = Pattern.compile("(?:\"__type\":\"[^#\"]*#|\"code\":\"|<Code>)([\\w.]+)");

@@ -2,14 +2,12 @@ package dev.polyqueue.api.mns.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Http;
 import java.io.IOException;
 import java.io.StringReader;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,18 +21,16 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
 /** Sends plain HTTP requests, for what the SDK would never send or show. */
-public final class Http {
+public final class RawMns {
 
     /** The namespace of responses, without a slash at its end. */
     public static final String NAMESPACE = "http://mns.aliyuncs.com/doc/v1";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final HttpClient CLIENT =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final String url;
 
-    public Http(String url) {
+    public RawMns(String url) {
         this.url = url;
     }
 
@@ -99,7 +95,7 @@ public final class Http {
 
         /** The names of the root's children, in their order. */
         public List<String> children() {
-            return Http.children(root());
+            return RawMns.children(root());
         }
 
         /** Expects that status, and the headers that every response has. */
@@ -120,7 +116,7 @@ public final class Http {
             if (code.equals("SignatureDoesNotMatch")) {
                 members.add("StringToSign");
             }
-            assertThat(Http.children(root("Error"))).isEqualTo(members);
+            assertThat(RawMns.children(root("Error"))).isEqualTo(members);
             assertThat(text("Code")).as(body()).isEqualTo(code);
             assertThat(text("Message")).isNotBlank();
             assertThat(text("RequestId")).isEqualTo(header("x-mns-request-id"));
@@ -172,19 +168,15 @@ public final class Http {
 
     /** A request without any header of MNS. */
     public HttpRequest.Builder bare(String target) {
-        return HttpRequest.newBuilder(URI.create(url + target)).timeout(TIMEOUT);
+        return Http.request(url + target).timeout(TIMEOUT);
     }
 
     public Answer send(HttpRequest.Builder request) {
-        try {
-            return new Answer(CLIENT.send(request.build(), BodyHandlers.ofString()));
-        } catch (IOException | InterruptedException failure) {
-            throw new AssertionError(failure);
-        }
+        return new Answer(Http.send(request));
     }
 
     /** Sends a request and does not wait for the response. */
     public CompletableFuture<Answer> later(HttpRequest.Builder request) {
-        return CLIENT.sendAsync(request.build(), BodyHandlers.ofString()).thenApply(Answer::new);
+        return Http.sendAsync(request).thenApply(Answer::new);
     }
 }

@@ -1,14 +1,12 @@
 package dev.polyqueue.api.aws.sqs.conformance;
 
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.StringReader;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -21,14 +19,11 @@ import org.xml.sax.SAXException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Plain HTTP requests, for what the SDK cannot send or does not show. */
-public final class Http {
-
-    private static final HttpClient CLIENT =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+public final class RawSqs {
 
     private final TestServer server;
 
-    public Http(TestServer server) {
+    public RawSqs(TestServer server) {
         this.server = server;
     }
 
@@ -127,14 +122,10 @@ public final class Http {
     }
 
     public HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(server.url() + path));
+        return Http.request(server.url() + path);
     }
 
     public Answer send(HttpRequest.Builder request) {
-        try {
-            return new Answer(CLIENT.send(request.build(), BodyHandlers.ofString()));
-        } catch (IOException | InterruptedException failure) {
-            throw new AssertionError(failure);
-        }
+        return new Answer(Http.send(request));
     }
 }
