@@ -2,7 +2,6 @@ package dev.polyqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -10,19 +9,19 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasAnnotations;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.polyqueue.junit.PolyqueueTest;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.Sample;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestClasses;
 import dev.polyqueue.testing.TestPostgres;
 import java.net.http.HttpClient;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,10 +48,7 @@ class TestTiersTest {
     private static final Set<String> SHARED =
             Set.of(SharedServer.class.getName(), TestPostgres.class.getName(), CitusCluster.class.getName());
 
-    private static final JavaClasses TESTS = ArchConfiguration.withThreadLocalScope(configuration -> {
-        configuration.setResolveMissingDependenciesFromClassPath(false); // reading the SDKs would take long
-        return new ClassFileImporter().importPath(Path.of("target", "test-classes"));
-    });
+    private static final JavaClasses TESTS = TestClasses.in("dev.polyqueue");
 
     @Test
     void testsThatStartSomethingOrCanBeSkippedAreSlow() {
@@ -121,6 +117,19 @@ class TestTiersTest {
                         "OidcOutageIT", // cookies
                         "SwaggerUiIT", // redirects
                         "TlsIT");
+    }
+
+    /** The pool has few threads, so one test's long poll would hold up another test. */
+    @Test
+    void testsDoNotBlockOnTheCommonPool() {
+        assertThat(TESTS.stream()
+                        .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                        .filter(call -> call.getTargetOwner().isEquivalentTo(CompletableFuture.class)
+                                && call.getName().matches("(supply|run)Async")
+                                && call.getTarget().getRawParameterTypes().size() == 1)
+                        .map(JavaAccess::getSourceCodeLocation))
+                .as("Use Background, or pass an executor")
+                .isEmpty();
     }
 
     private static Stream<String> violations(JavaClass test) {

@@ -14,12 +14,7 @@ import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.MessageCounts;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
-import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
-import dev.polyqueue.engine.message.search.MessageSearchService;
-import dev.polyqueue.engine.message.search.MessageState;
-import dev.polyqueue.engine.message.search.SearchCriteria;
-import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -42,15 +37,6 @@ class BulkTasksIT {
 
     private final EngineFixture engine = new EngineFixture(TestServer.shared());
     private final BulkTaskService tasks = TestServer.shared().bean(BulkTaskService.class);
-    private final MessageSearchService search = TestServer.shared().bean(MessageSearchService.class);
-
-    private List<MessagePosition> seen(Queue queue, ConsumerGroup consumerGroup) {
-        SearchCriteria all = new SearchCriteria(
-                MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
-        return search.next(queue, consumerGroup, all, null, 1_000).messages().stream()
-                .map(FoundMessage::position)
-                .toList();
-    }
 
     private BulkResult apply(Queue queue, BulkAction action, List<MessagePosition> messages) {
         return tasks.apply(queue, queue.primary(), action, messages);
@@ -79,7 +65,7 @@ class BulkTasksIT {
     void messagesThatWereReceivedDeletedOrReleasedMeanwhileAreLeftAlone(QueueKind kind) {
         Queue queue = queue(kind);
         send(queue, "received", "deleted", "released", "untouched");
-        List<MessagePosition> seen = seen(queue, queue.primary());
+        List<MessagePosition> seen = engine.positions(queue, queue.primary());
         List<Delivery> received = receive(queue, 3);
         engine.delete(queue, received.get(1).receipt(), ReceiptRule.IN_FLIGHT);
         engine.change(queue, received.get(2).receipt(), 0, ReceiptRule.IN_FLIGHT);
@@ -98,7 +84,7 @@ class BulkTasksIT {
         receive(queue, 1);
         CompletableFuture<List<Delivery>> waiting = engine.receiving(queue, 1, HOUR, 60_000);
 
-        assertThat(apply(queue, BulkAction.RELEASE, seen(queue, queue.primary())))
+        assertThat(apply(queue, BulkAction.RELEASE, engine.positions(queue, queue.primary())))
                 .isEqualTo(new BulkResult(1, 0, 0));
 
         assertThat(get(waiting))
@@ -114,7 +100,7 @@ class BulkTasksIT {
         CompletableFuture<List<Delivery>> waiting = engine.receiving(queue, 10, HOUR, 60_000);
         assertThat(waiting).isNotDone();
 
-        apply(queue, BulkAction.DELETE, seen(queue, queue.primary()).subList(0, 1));
+        apply(queue, BulkAction.DELETE, engine.positions(queue, queue.primary()).subList(0, 1));
 
         assertThat(bodies(get(waiting))).containsExactly("next");
     }
@@ -126,7 +112,10 @@ class BulkTasksIT {
         receive(queue, 2);
         assertThat(receive(queue, 10)).isEmpty();
 
-        apply(queue, BulkAction.RELEASE, seen(queue, queue.primary()).subList(0, 2));
+        apply(
+                queue,
+                BulkAction.RELEASE,
+                engine.positions(queue, queue.primary()).subList(0, 2));
 
         assertThat(bodies(receive(queue, 10))).containsExactly("1", "2", "3");
     }
@@ -147,7 +136,7 @@ class BulkTasksIT {
         }
         await().until(() -> engine.counts(dead).visible() == 3);
         send(dead, "sent here");
-        List<MessagePosition> seen = seen(dead, dead.primary());
+        List<MessagePosition> seen = engine.positions(dead, dead.primary());
 
         assertThat(apply(dead, BulkAction.REDRIVE, List.of(seen.get(0), seen.get(2), seen.get(3))))
                 .isEqualTo(new BulkResult(2, 0, 1));
@@ -160,7 +149,7 @@ class BulkTasksIT {
     void deadLettersBehindAMessageInFlightStayBecauseTheOrderWouldChange() {
         Queue dead = engine.fifo();
         send(dead, "held", "behind");
-        List<MessagePosition> seen = seen(dead, dead.primary());
+        List<MessagePosition> seen = engine.positions(dead, dead.primary());
         receive(dead, 1);
 
         assertThat(apply(dead, BulkAction.REDRIVE, seen)).isEqualTo(new BulkResult(0, 2, 0));
@@ -174,7 +163,7 @@ class BulkTasksIT {
         ConsumerGroup deadLetters = queue.deadLetterGroup(queue.primary()).orElseThrow();
         get(engine.messages.moveDueDeadLetters(queue));
 
-        assertThat(tasks.apply(queue, deadLetters, BulkAction.REDRIVE, seen(queue, deadLetters)))
+        assertThat(tasks.apply(queue, deadLetters, BulkAction.REDRIVE, engine.positions(queue, deadLetters)))
                 .isEqualTo(new BulkResult(1, 0, 0));
 
         Delivery back = receive(queue, 1).get(0);
@@ -189,7 +178,7 @@ class BulkTasksIT {
             engine.send(queue, "0", "1", "2", "3", "4", "5", "6", "7", "8", "9");
         }
         BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, null);
-        List<MessagePosition> seen = seen(queue, queue.primary());
+        List<MessagePosition> seen = engine.positions(queue, queue.primary());
         tasks.select(task, seen.subList(0, 50));
         tasks.select(task, List.of());
         tasks.select(task, seen.subList(50, 120));
@@ -210,7 +199,7 @@ class BulkTasksIT {
         Queue queue = engine.standard();
         engine.send(queue, "1", "2", "3", "4", "5");
         BulkTask task = tasks.create(queue, queue.primary(), BulkAction.DELETE, 1);
-        tasks.select(task, seen(queue, queue.primary()));
+        tasks.select(task, engine.positions(queue, queue.primary()));
         tasks.selected(task);
         tasks.start(task.id(), null);
         await().until(() -> tasks.find(task.id()).orElseThrow().result().done() > 0);

@@ -22,7 +22,6 @@ import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
-import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Bucketing;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -231,24 +230,9 @@ class DueDeadLettersIT {
             return new Route(
                     queue, queue, queue.deadLetterGroup(queue.primary()).orElseThrow());
         }
-        Queue dead = mns(QueueKind.STANDARD, null);
+        Queue dead = engine.mns(QueueKind.STANDARD, null);
         QueueKind kind = source == Source.MNS ? QueueKind.STANDARD : QueueKind.FIFO;
-        return new Route(mns(kind, new Redrive(dead.key().name(), 1)), dead, dead.primary());
-    }
-
-    private Queue mns(QueueKind kind, @Nullable Redrive redrive) {
-        return engine.create(
-                Provider.ALIBABA,
-                kind,
-                plain -> new QueueSettings(
-                        plain.delay(),
-                        plain.visibilityTimeout(),
-                        plain.retention(),
-                        plain.receiveWait(),
-                        plain.maximumMessageSize(),
-                        redrive,
-                        plain.deduplicationScope(),
-                        kind == QueueKind.FIFO ? Bucketing.RECEIVE_STATE : Bucketing.PRIORITY));
+        return new Route(engine.mns(kind, new Redrive(dead.key().name(), 1)), dead, dead.primary());
     }
 
     private static NewMessage message(Route route, @Nullable String messageGroup) {

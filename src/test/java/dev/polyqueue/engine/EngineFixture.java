@@ -10,7 +10,13 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.VisibilityChange;
+import dev.polyqueue.engine.message.search.FoundMessage;
+import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageQueryService;
+import dev.polyqueue.engine.message.search.MessageSearchService;
+import dev.polyqueue.engine.message.search.MessageState;
+import dev.polyqueue.engine.message.search.SearchCriteria;
+import dev.polyqueue.engine.message.search.SearchOrder;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
@@ -42,6 +48,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The engine of a running server, with short methods for what tests often do. */
 final class EngineFixture {
@@ -55,6 +62,7 @@ final class EngineFixture {
     final MessageService messages;
     final MessageQueryService queries;
     final AccountClock clock;
+    private final MessageSearchService search;
 
     EngineFixture(TestServer server) {
         this(server, ACCOUNT);
@@ -64,6 +72,7 @@ final class EngineFixture {
         this.queues = server.bean(QueueService.class);
         this.messages = server.bean(MessageService.class);
         this.queries = server.bean(MessageQueryService.class);
+        this.search = server.bean(MessageSearchService.class);
         this.clock = new AccountClock(server.bean(ClockRegistry.class), account);
     }
 
@@ -106,6 +115,22 @@ final class EngineFixture {
                 .orElseThrow();
     }
 
+    /** An MNS queue. A standard one has priorities. */
+    Queue mns(QueueKind kind, @Nullable Redrive redrive) {
+        return create(
+                Provider.ALIBABA,
+                kind,
+                plain -> new QueueSettings(
+                        plain.delay(),
+                        plain.visibilityTimeout(),
+                        plain.retention(),
+                        plain.receiveWait(),
+                        plain.maximumMessageSize(),
+                        redrive,
+                        plain.deduplicationScope(),
+                        kind == QueueKind.FIFO ? Bucketing.RECEIVE_STATE : Bucketing.PRIORITY));
+    }
+
     /** Adds a consumer group; empty if the name is taken. */
     Optional<Queue> addGroup(Queue queue, ConsumerGroupDraft group) {
         return queues.revise(
@@ -142,6 +167,19 @@ final class EngineFixture {
 
     List<Delivery> receive(Queue queue, int limit) {
         return get(receiving(queue, limit, 30_000, 0));
+    }
+
+    List<Delivery> receive(Queue queue, ConsumerGroup group, int limit) {
+        return get(messages.receive(new Receive(queue, group, limit, 30_000, 0, () -> true, null)));
+    }
+
+    /** Where a consumer group's messages are, the oldest first, as the console would find them. */
+    List<MessagePosition> positions(Queue queue, ConsumerGroup group) {
+        SearchCriteria all = new SearchCriteria(
+                MessageState.ANY, SearchOrder.OLDEST_FIRST, "", List.of(), "", "", "", "", 0, Long.MAX_VALUE, 0);
+        return search.next(queue, group, all, null, 1_000).messages().stream()
+                .map(FoundMessage::position)
+                .toList();
     }
 
     CompletableFuture<List<Delivery>> receiving(Queue queue, int limit, long visibilityMillis, long waitMillis) {

@@ -18,7 +18,6 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
-import dev.polyqueue.engine.queue.QueueSettings;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
@@ -187,22 +186,10 @@ class FifoQueueIT {
         }
     }
 
-    private static QueueSettings withDelay(Duration delay) {
-        QueueSettings settings = PlainQueue.SETTINGS;
-        return new QueueSettings(
-                delay,
-                settings.visibilityTimeout(),
-                settings.retention(),
-                settings.receiveWait(),
-                settings.maximumMessageSize(),
-                settings.redrive(),
-                settings.deduplicationScope(),
-                settings.bucketing());
-    }
-
     @Test
     void aChangedDelayAppliesToFifoMessagesThatAreAlreadyDelayed() {
-        Queue queue = engine.create(Provider.AWS, QueueKind.FIFO, settings -> withDelay(Duration.ofMinutes(10)));
+        Queue queue =
+                engine.create(Provider.AWS, QueueKind.FIFO, settings -> PlainQueue.withDelay(Duration.ofMinutes(10)));
         get(engine.messages.send(
                 queue, List.of(NewMessage.fifo(bytes("a"), Attributes.NONE, 600_000, "g", "delayed"))));
         CompletableFuture<List<Delivery>> waiting = engine.receiving(queue, 1, 30_000, 600_000);
@@ -210,8 +197,8 @@ class FifoQueueIT {
 
         engine.queues.change(
                 queue.key(),
-                definition ->
-                        new QueueDefinition(withDelay(Duration.ZERO), definition.attributes(), definition.tags()));
+                definition -> new QueueDefinition(
+                        PlainQueue.withDelay(Duration.ZERO), definition.attributes(), definition.tags()));
 
         assertThat(bodies(get(waiting))).containsExactly("a");
     }

@@ -13,6 +13,7 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.testtools.AccountService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.resilience.Breakpoint;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -135,8 +136,7 @@ class LateCommitIT {
         try (Breakpoint afterReadingQueues = new Breakpoint(database, "DELETE ON active_consumer_group")) {
             Queue created;
             try (Breakpoint afterLockingQueues = new Breakpoint(database, "UPDATE ON queue")) {
-                purged = CompletableFuture.runAsync(
-                        () -> server.bean(AccountService.class).purge(EngineFixture.ACCOUNT));
+                purged = Background.run(() -> server.bean(AccountService.class).purge(EngineFixture.ACCOUNT));
                 afterLockingQueues.awaitHit();
                 created = engine.standard();
             }

@@ -11,6 +11,7 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.queue.QueueLoader;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ class RevisionIT {
     void concurrentChangesToAQueueBuildOnEachOther() {
         AtomicInteger asked = new AtomicInteger();
         List<CompletableFuture<Optional<Queue>>> revised = IntStream.range(0, 8)
-                .mapToObj(i -> CompletableFuture.supplyAsync(() -> queues.revise(queue.key(), before -> {
+                .mapToObj(i -> Background.call(() -> queues.revise(queue.key(), before -> {
                     asked.incrementAndGet();
                     boolean full = before.consumerGroups().size() == 4;
                     return full
@@ -95,7 +96,7 @@ class RevisionIT {
     @Test
     void onlyOneConsumerGroupWithAGivenNameIsAdded() {
         List<CompletableFuture<Optional<Queue>>> added = IntStream.range(0, 6)
-                .mapToObj(i -> CompletableFuture.supplyAsync(() ->
+                .mapToObj(i -> Background.call(() ->
                         engine.addGroup(queue, new ConsumerGroupDraft("same", true, ConsumerGroupDefinition.ALL))))
                 .toList();
 

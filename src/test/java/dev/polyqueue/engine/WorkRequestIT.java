@@ -8,6 +8,7 @@ import dev.polyqueue.engine.workrequest.WorkRequest.Retry;
 import dev.polyqueue.engine.workrequest.WorkRequestListing;
 import dev.polyqueue.engine.workrequest.WorkRequestListing.Position;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
@@ -67,8 +68,7 @@ class WorkRequestIT {
     @Test
     void aRetryTokenIsAcceptedOnceFromConcurrentRequests() {
         List<CompletableFuture<Boolean>> added = IntStream.range(0, 8)
-                .mapToObj(i ->
-                        CompletableFuture.supplyAsync(() -> store.add(request("n" + i, retry("t"), RECENTLY + 1_000))))
+                .mapToObj(i -> Background.call(() -> store.add(request("n" + i, retry("t"), RECENTLY + 1_000))))
                 .toList();
         assertThat(added).extracting(CompletableFuture::join).containsOnlyOnce(true);
     }

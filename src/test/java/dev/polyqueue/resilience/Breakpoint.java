@@ -2,8 +2,8 @@ package dev.polyqueue.resilience;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.TestDatabase;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ public final class Breakpoint implements AutoCloseable {
     private final List<HeldLock> locks = new ArrayList<>();
 
     /** @param event as in {@code CREATE TRIGGER}, such as {@code UPDATE ON fifo_delivery} */
-    public Breakpoint(TestDatabase database, String event) throws SQLException {
+    public Breakpoint(TestDatabase database, String event) {
         // Dropping a trigger would wait for the halted transaction, so it stays. A new key makes it harmless.
         long key = UUID.randomUUID().getMostSignificantBits() >>> 1;
         Set<TestDatabase> nodes = new HashSet<>(database.messageNodes());
@@ -50,9 +50,7 @@ public final class Breakpoint implements AutoCloseable {
 
     /** Lets this transaction and all later ones continue. */
     @Override
-    public void close() throws SQLException {
-        for (HeldLock lock : locks) {
-            lock.close();
-        }
+    public void close() {
+        locks.forEach(HeldLock::close);
     }
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.resilience;
 
+import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;

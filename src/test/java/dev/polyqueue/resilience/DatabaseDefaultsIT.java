@@ -2,6 +2,7 @@ package dev.polyqueue.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;

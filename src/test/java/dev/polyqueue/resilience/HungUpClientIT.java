@@ -1,5 +1,6 @@
 package dev.polyqueue.resilience;
 
+import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -125,7 +126,7 @@ class HungUpClientIT {
             String url = fixture.createQueue("at-the-moment-" + body);
             RawConnection client = fixture.poll(url, 1, SHORT_SECONDS).get(0);
             fixture.awaitSettled(url, 1);
-            CompletableFuture<Void> sending = CompletableFuture.runAsync(() -> fixture.send(url, body));
+            CompletableFuture<Void> sending = Background.run(() -> fixture.send(url, body));
             LockSupport.parkNanos(random.nextInt(10_000_000));
             delivered += client.read() == null ? 0 : 1;
             client.close();

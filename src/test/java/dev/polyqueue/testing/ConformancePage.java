@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethod;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,10 +78,9 @@ public final class ConformancePage {
      * @param tests the package of the tests, including its subpackages
      */
     public static ConformancePage of(String api, String title, String legend, String tests) {
-        List<JavaClass> types = new ClassFileImporter()
-                .importPath(Path.of("target", "test-classes", tests.replace('.', '/'))).stream()
-                        .filter(type -> type.getSimpleName().matches(".*(Test|IT)"))
-                        .toList();
+        List<JavaClass> types = TestClasses.in(tests).stream()
+                .filter(type -> type.getSimpleName().matches(".*(Test|IT)"))
+                .toList();
         Path file = Path.of("docs", "conformance", api + ".md");
         return new ConformancePage(title, legend, file, pairs("/conformance/" + api + "-sections.txt", " "), types);
     }

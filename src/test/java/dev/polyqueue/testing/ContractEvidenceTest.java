@@ -2,11 +2,9 @@ package dev.polyqueue.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,11 +42,7 @@ class ContractEvidenceTest {
 
     @Test
     void everyAnnotationNamesASectionThatHasItsEvidence() {
-        // Some test classes cannot be loaded without another SDK, so this reads the class files.
-        JavaClasses tests = ArchConfiguration.withThreadLocalScope(configuration -> {
-            configuration.setResolveMissingDependenciesFromClassPath(false);
-            return new ClassFileImporter().importPath(Path.of("target", "test-classes"));
-        });
+        JavaClasses tests = TestClasses.in("dev.polyqueue.api");
         Map<String, Boolean> supported = new TreeMap<>();
         for (JavaClass type : tests) {
             type.tryGetAnnotationOfType(Contract.class)

@@ -43,6 +43,19 @@ public final class PlainQueue {
                 SETTINGS.bucketing());
     }
 
+    /** The settings of a queue that delays new messages. */
+    public static QueueSettings withDelay(Duration delay) {
+        return new QueueSettings(
+                delay,
+                SETTINGS.visibilityTimeout(),
+                SETTINGS.retention(),
+                SETTINGS.receiveWait(),
+                SETTINGS.maximumMessageSize(),
+                SETTINGS.redrive(),
+                SETTINGS.deduplicationScope(),
+                SETTINGS.bucketing());
+    }
+
     /** A queue of SQS whose only consumer group has the same id. */
     public static Queue of(int id, String name) {
         QueueKey key = new QueueKey(Provider.AWS, "000000000000", "us-east-1", name);

@@ -18,9 +18,6 @@ public enum SharedServer {
     /** The default settings. */
     DEFAULT(List::of),
 
-    /** The default settings, for tests that move the clocks of the default accounts of OCI Queue and MNS. */
-    WITH_CLOCKS(List::of),
-
     /** For tests that need a whole server. They take turns: see {@link UsesExclusiveServer}. */
     EXCLUSIVE(() -> List.of("polyqueue.metrics.queues=10000", "polyqueue.lambda.endpoint=" + SharedServer.NO_FUNCTION)),
 

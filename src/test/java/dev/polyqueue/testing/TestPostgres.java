@@ -6,8 +6,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.flywaydb.core.Flyway;
 
 /**
  * The PostgreSQL server that all tests of a run share. It starts on first use; {@link PostgresChoice} says which one it
@@ -36,6 +38,23 @@ public final class TestPostgres {
             throw new IllegalStateException(e);
         }
         return new TestDatabase(name, server.url(name), server.user(), server.password());
+    }
+
+    /**
+     * Creates a database with Polyqueue's tables, for testing statements without a server. The tables are never
+     * distributed, and a wait for a lock fails after ten seconds.
+     */
+    public static TestDatabase newDatabaseWithTables() {
+        TestDatabase database = newDatabase();
+        Flyway.configure()
+                .dataSource(database.url(), database.user(), database.password())
+                .placeholders(Map.of("citus", "false"))
+                .baselineOnMigrate(true) // Citus has objects in every database
+                .baselineVersion("0")
+                .load()
+                .migrate();
+        database.jdbc().execute("ALTER DATABASE " + database.name() + " SET lock_timeout = '10s'");
+        return database;
     }
 
     /** The directory with the unpacked programs of the bundled PostgreSQL. */

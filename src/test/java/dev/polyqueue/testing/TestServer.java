@@ -90,7 +90,7 @@ public final class TestServer implements AutoCloseable {
             all.add("polyqueue.database.nodes="
                     + CitusCluster.addresses(CitusCluster.get().workers()));
         }
-        return on(TestPostgres.newDatabase(), all.toArray(String[]::new));
+        return with(ReusedSecrets.class, new ReusedSecrets(), TestPostgres.newDatabase(), all.toArray(String[]::new));
     }
 
     /** Starts a server on an existing database, to restart on old data or to run several nodes. */

@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,7 @@ class ActivityBrowserIT {
             pages.seeText("Deleted 0");
             pages.seeText("No consumers are waiting on this server");
 
-            CompletableFuture<?> waiting = CompletableFuture.runAsync(() ->
+            CompletableFuture<?> waiting = Background.run(() ->
                     client.sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20)));
             pages.seeText("127.0.0.1:");
             pages.picture("activity");

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ class BulkIT {
         String queue = client.createQueue("used");
         sendMany(queue, 3_000);
         AtomicBoolean over = new AtomicBoolean();
-        CompletableFuture<List<String>> consumer = CompletableFuture.supplyAsync(() -> {
+        CompletableFuture<List<String>> consumer = Background.call(() -> {
             List<String> received = new ArrayList<>();
             while (!over.get()) {
                 List<Message> messages = client.sqs

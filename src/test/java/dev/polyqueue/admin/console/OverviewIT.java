@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ class OverviewIT {
         client.sqs.receiveMessage(request -> request.queueUrl(queue));
         await().until(() -> secondsSincePoll() > 0);
 
-        CompletableFuture<?> waiting = CompletableFuture.runAsync(() ->
+        CompletableFuture<?> waiting = Background.run(() ->
                 client.sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20)));
         await().during(Duration.ofMillis(1200)).until(() -> secondsSincePoll() == 0);
         client.send(queue, "one");

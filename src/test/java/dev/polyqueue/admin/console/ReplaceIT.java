@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -102,7 +103,7 @@ class ReplaceIT {
                         .queryForObject("SELECT max(id) FROM queue WHERE name = 'ordered-dead.fifo'", Long.class);
                 lock.execute("SELECT 1 FROM fifo_message_group WHERE queue_id = " + queueId + " FOR UPDATE");
             }
-            CompletableFuture<JsonNode> done = CompletableFuture.supplyAsync(() -> client.post(
+            CompletableFuture<JsonNode> done = Background.call(() -> client.post(
                     "/ordered-dead.fifo/messages/" + key + "/replace?toSource=true",
                     "{\"body\":\"right\",\"messageGroup\":\"g\",\"deduplicationId\":\"2\"}"));
 

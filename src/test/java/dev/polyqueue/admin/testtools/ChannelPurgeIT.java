@@ -12,6 +12,7 @@ import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
 import com.oracle.bmc.queue.requests.PutMessagesRequest;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import java.sql.Connection;
@@ -71,7 +72,7 @@ class ChannelPurgeIT {
                             .get(0)
                             .id());
             lock.execute();
-            purge = CompletableFuture.runAsync(() -> purgeChannels("us"));
+            purge = Background.run(() -> purgeChannels("us"));
             await().until(database::hasLockWaiter);
 
             putToChannel("us");

@@ -11,6 +11,7 @@ import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,7 @@ class ClockIT {
         String queue = alone.createQueue("orders", Map.of(QueueAttributeName.DELAY_SECONDS, "900"));
         alone.send(queue, "a");
         List<CompletableFuture<List<Message>>> polls = Stream.of(30, 60)
-                .map(timeout -> CompletableFuture.supplyAsync(() -> alone.sqs
+                .map(timeout -> Background.call(() -> alone.sqs
                         .receiveMessage(receive ->
                                 receive.queueUrl(queue).waitTimeSeconds(20).visibilityTimeout(timeout))
                         .messages()))

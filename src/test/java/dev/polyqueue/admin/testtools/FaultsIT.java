@@ -10,6 +10,7 @@ import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
@@ -249,7 +250,7 @@ class FaultsIT {
         String queue = account.createQueue("orders");
         fault("{'duplicate':true}");
         List<CompletableFuture<Message>> receivers = IntStream.range(0, 2)
-                .mapToObj(i -> CompletableFuture.supplyAsync(() -> receiveOne(queue)))
+                .mapToObj(i -> Background.call(() -> receiveOne(queue)))
                 .toList();
 
         String id = account.send(queue, "one");
@@ -383,7 +384,7 @@ class FaultsIT {
     void aWaitingReceiverAlsoGetsReorderedMessages() {
         String queue = account.createQueue("orders");
         fault("{'reorder':true}");
-        CompletableFuture<List<String>> receiver = CompletableFuture.supplyAsync(
+        CompletableFuture<List<String>> receiver = Background.call(
                 () -> List.of(receiveOne(queue).body(), receiveOne(queue).body()));
 
         sendTogether(queue, "1", "2");

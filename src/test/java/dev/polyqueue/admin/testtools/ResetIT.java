@@ -10,6 +10,7 @@ import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.TestSize;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,7 +28,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 class ResetIT {
 
-    private static final int ACCOUNTS = 200;
+    private static final int ACCOUNTS = TestSize.of(6, 200);
 
     private final TestAccount account = TestAccount.shared();
 

@@ -12,6 +12,7 @@ import com.oracle.bmc.queue.requests.DeleteMessageRequest;
 import com.oracle.bmc.queue.requests.UpdateMessageRequest;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.resilience.Breakpoint;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -111,7 +112,7 @@ class ReturnToRealTimeIT {
 
             CompletableFuture<Reply> returned;
             try (Breakpoint sending = new Breakpoint(server.database(), "INSERT ON delivery")) {
-                CompletableFuture.runAsync(() -> account.send(queue, "at the same moment"));
+                Background.run(() -> account.send(queue, "at the same moment"));
                 sending.awaitHit();
                 returned = account.begin("DELETE", "clock", "");
                 await().until(() -> account.get("clock").at("/offset").stringValue(), "PT0S"::equals);

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools;
 
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.queue.QueueService;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
@@ -126,7 +127,7 @@ public final class TestAccount {
 
     /** Waits for messages for the longest possible time. */
     public CompletableFuture<List<Message>> beginReceive(String queue) {
-        return CompletableFuture.supplyAsync(
+        return Background.call(
                 () -> sqs.receiveMessage(request -> request.queueUrl(queue).waitTimeSeconds(20))
                         .messages());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.oci.conformance.RawOci;
 import dev.polyqueue.api.oci.conformance.RawOci.Answer;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.Slow;
@@ -83,8 +84,7 @@ class TwoNodesControlIT {
     @Test
     void concurrentRequestsToTwoNodesWithOneRetryTokenCreateOneQueue() {
         List<CompletableFuture<Answer>> answers = IntStream.range(0, 8)
-                .mapToObj(i ->
-                        CompletableFuture.supplyAsync(() -> create(i % 2 == 0 ? here : there, "shared", "shared")))
+                .mapToObj(i -> Background.call(() -> create(i % 2 == 0 ? here : there, "shared", "shared")))
                 .toList();
 
         assertThat(answers.stream().map(answer -> answer.join().accepted()).distinct())

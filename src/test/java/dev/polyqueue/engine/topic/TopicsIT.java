@@ -7,6 +7,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -119,7 +120,7 @@ class TopicsIT {
     void onlyOneOfSeveralConcurrentCreatesOfATopicSucceeds() {
         TopicKey key = TopicFixture.newKey();
         List<CompletableFuture<Boolean>> created = IntStream.range(0, 8)
-                .mapToObj(i -> CompletableFuture.supplyAsync(
+                .mapToObj(i -> Background.call(
                         () -> topics.create(key, TopicFixture.DEFINITION).isPresent()))
                 .toList();
         assertThat(created).extracting(CompletableFuture::join).containsOnlyOnce(true);
@@ -144,7 +145,7 @@ class TopicsIT {
 
     private static <T> List<T> atOnce(List<String> names, Function<String, T> change) {
         List<CompletableFuture<T>> changes = names.stream()
-                .map(name -> CompletableFuture.supplyAsync(() -> change.apply(name)))
+                .map(name -> Background.call(() -> change.apply(name)))
                 .toList();
         return changes.stream().map(CompletableFuture::join).toList();
     }

@@ -3,6 +3,7 @@ package dev.polyqueue.platform.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -165,9 +166,8 @@ class SchemaIT {
                 Statement statement = frozen.createStatement()) {
             statement.execute("SELECT pg_advisory_lock(7814706, hashtext('public'))");
 
-            assertThat(CompletableFuture.runAsync(() -> migrate("db/schema-test", target)))
-                    .succeedsWithin(Duration.ofMinutes(1));
-            assertThat(CompletableFuture.runAsync(() -> migrate("db/schema-test", in("other", target))))
+            assertThat(Background.run(() -> migrate("db/schema-test", target))).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(Background.run(() -> migrate("db/schema-test", in("other", target))))
                     .succeedsWithin(Duration.ofMinutes(1));
         }
     }

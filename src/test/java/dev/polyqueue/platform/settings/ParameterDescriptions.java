@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
@@ -44,6 +45,7 @@ final class ParameterDescriptions {
         Path source = SOURCES.resolve(outermost.getName().replace('.', '/') + ".java");
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
+            files.setLocation(StandardLocation.CLASS_PATH, List.of()); // parsing needs none, and opening it is slow
             JavacTask task = (JavacTask)
                     compiler.getTask(null, files, null, List.of("-proc:none"), null, files.getJavaFileObjects(source));
             Comments comments = new Comments(DocTrees.instance(task), record.getSimpleName());

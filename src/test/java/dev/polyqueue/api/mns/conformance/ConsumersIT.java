@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.aliyun.mns.model.Message;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.TestSize;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(Mns.CLOCK)
 class ConsumersIT {
 
-    private static final int MESSAGES = 400;
+    private static final int MESSAGES = TestSize.of(48, 400);
     private static final int CONSUMERS = 6;
 
     private final TestQueue queue = Mns.withClock().queue();

@@ -10,7 +10,6 @@ import com.aliyun.mns.common.http.ClientConfiguration;
 import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.engine.time.ClockRegistry;
-import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,17 +22,29 @@ public final class Mns {
     /** The account of all requests that do not name one in their host. */
     public static final String ACCOUNT = "1234567890123456";
 
-    /** Tests that move the clock share a server and take turns at it. */
+    /** Tests that move the clock share an account and take turns at it. */
     public static final String CLOCK = "the clock of the MNS tests";
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
     private final TestServer server;
+    private final String account;
     private final MNSClient client;
+    private final RawMns http;
 
     private Mns(TestServer server) {
         this.server = server;
+        this.account = server.bean(MnsSettings.class).account();
         this.client = client(server.url(), SignVersion.V2);
+        this.http = new RawMns(server.url());
+    }
+
+    /** @param account 12 digits, which as a key's ID select that account */
+    private Mns(TestServer server, String account) {
+        this.server = server;
+        this.account = account;
+        this.client = client(server.url(), SignVersion.V2, account, "SECRET");
+        this.http = new RawMns(server.url(), account);
     }
 
     /** On the server that all tests share. */
@@ -41,15 +52,19 @@ public final class Mns {
         return Shared.MNS;
     }
 
-    /** On a server whose clock stands still. Only tests that hold the lock {@link #CLOCK} may move it. */
+    /** In an account whose clock stands still. Only tests that hold the lock {@link #CLOCK} may move it. */
     public static Mns withClock() {
         return WithClock.MNS;
     }
 
     /** On the test's own server, whose clock this stops. */
     public static Mns frozen(TestServer server) {
-        server.bean(ClockRegistry.class).freeze(account(server));
-        return new Mns(server);
+        return new Mns(server).freeze();
+    }
+
+    private Mns freeze() {
+        server.bean(ClockRegistry.class).freeze(account);
+        return this;
     }
 
     public static Mns on(TestServer server) {
@@ -87,7 +102,7 @@ public final class Mns {
     }
 
     public RawMns http() {
-        return new RawMns(server.url());
+        return http;
     }
 
     public static String newName() {
@@ -115,17 +130,12 @@ public final class Mns {
 
     /** Moves the server's clock forward. */
     public void pass(Duration time) {
-        server.bean(ClockRegistry.class).advance(account(server), time);
+        server.bean(ClockRegistry.class).advance(account, time);
     }
 
     /** The server's time in milliseconds. */
     public long now() {
-        return server.bean(ClockRegistry.class).now(account(server));
-    }
-
-    /** {@link #ACCOUNT}, unless the server's settings name another. */
-    private static String account(TestServer server) {
-        return server.bean(MnsSettings.class).account();
+        return server.bean(ClockRegistry.class).now(account);
     }
 
     private static final class Shared {
@@ -133,6 +143,6 @@ public final class Mns {
     }
 
     private static final class WithClock {
-        static final Mns MNS = frozen(SharedServer.WITH_CLOCKS.get());
+        static final Mns MNS = new Mns(TestServer.shared(), "490000000002").freeze();
     }
 }

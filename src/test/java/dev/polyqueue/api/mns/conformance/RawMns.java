@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -29,9 +30,16 @@ public final class RawMns {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final String url;
+    private final @Nullable String keyId;
 
     public RawMns(String url) {
+        this(url, null);
+    }
+
+    /** @param keyId selects an account on a server without keys; null for the default account */
+    RawMns(String url, @Nullable String keyId) {
         this.url = url;
+        this.keyId = keyId;
     }
 
     /** A response. */
@@ -168,7 +176,8 @@ public final class RawMns {
 
     /** A request without any header of MNS. */
     public HttpRequest.Builder bare(String target) {
-        return Http.request(url + target).timeout(TIMEOUT);
+        HttpRequest.Builder request = Http.request(url + target).timeout(TIMEOUT);
+        return keyId == null ? request : request.header("Authorization", "MNS " + keyId + ":unchecked");
     }
 
     public Answer send(HttpRequest.Builder request) {

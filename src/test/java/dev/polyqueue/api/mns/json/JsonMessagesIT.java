@@ -10,13 +10,13 @@ import com.aliyun.mns.model.MessagePropertyValue;
 import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.admin.testtools.CreatedAccount;
 import dev.polyqueue.api.mns.conformance.RawMns;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -129,7 +129,7 @@ class JsonMessagesIT {
             value = {"J2", "J7"},
             evidence = Evidence.ASSUMED)
     void aMessageSentInXmlEndsALongPollInJsonAndKeepsItsBase64() throws Exception {
-        var poll = CompletableFuture.supplyAsync(() -> smq.get(ORDERS + "?waitseconds=30"));
+        var poll = Background.call(() -> smq.get(ORDERS + "?waitseconds=30"));
         account.tools.awaitWaitingReceive(TestServer.shared());
         Message message = new Message("hello");
         message.setUserProperties(

@@ -3,6 +3,8 @@ package dev.polyqueue.api.oci.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.oracle.bmc.auth.BasicAuthenticationDetailsProvider;
+import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
 import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.queue.QueueAdminClient;
 import com.oracle.bmc.queue.QueueClient;
@@ -20,7 +22,6 @@ import com.oracle.bmc.waiter.FixedTimeDelayStrategy;
 import com.oracle.bmc.waiter.MaxAttemptsTerminationStrategy;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.time.ClockRegistry;
-import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,19 +34,27 @@ public final class Oci {
     /** The compartment of queues for which a test names no other. */
     public static final String COMPARTMENT = "ocid1.compartment.oc1..tests";
 
-    /** Tests that move the clock share a server and take turns at it. */
+    /** Tests that move the clock share an account and take turns at it. */
     public static final String CLOCK = "the clock of the OCI tests";
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
     private final TestServer server;
+    private final String account;
+    private final RawOci http;
     private final QueueAdminClient admin;
     private final QueueClient data;
 
     private Oci(TestServer server) {
+        this(server, Clients.caller(), Tenancies.DEFAULT_ACCOUNT, new RawOci(server.url()));
+    }
+
+    private Oci(TestServer server, BasicAuthenticationDetailsProvider caller, String account, RawOci http) {
         this.server = server;
-        this.admin = Clients.admin(server.url());
-        this.data = Clients.data(server.url());
+        this.account = account;
+        this.admin = Clients.admin(server.url(), caller);
+        this.data = Clients.data(server.url(), caller);
+        this.http = http;
     }
 
     /** Uses the server that all tests share. */
@@ -53,7 +62,7 @@ public final class Oci {
         return Shared.OCI;
     }
 
-    /** Uses a server whose clock may be advanced by tests that hold the lock {@link #CLOCK}. */
+    /** Uses an account whose clock may be advanced by tests that hold the lock {@link #CLOCK}. */
     public static Oci withClock() {
         return WithClock.OCI;
     }
@@ -75,7 +84,7 @@ public final class Oci {
     }
 
     public RawOci http() {
-        return new RawOci(server.url());
+        return http;
     }
 
     public static String newName() {
@@ -146,12 +155,12 @@ public final class Oci {
 
     /** Lets time pass on the server. */
     public void pass(Duration time) {
-        server.bean(ClockRegistry.class).advance(Tenancies.DEFAULT_ACCOUNT, time);
+        server.bean(ClockRegistry.class).advance(account, time);
     }
 
     /** The server's time in milliseconds. */
     public long now() {
-        return server.bean(ClockRegistry.class).now(Tenancies.DEFAULT_ACCOUNT);
+        return server.bean(ClockRegistry.class).now(account);
     }
 
     /** Expects an error as the SDK shows it. */
@@ -174,6 +183,12 @@ public final class Oci {
     }
 
     private static final class WithClock {
-        static final Oci OCI = new Oci(SharedServer.WITH_CLOCKS.get());
+        static final String ACCOUNT = "490000000001";
+        static final SimpleAuthenticationDetailsProvider CALLER = Clients.caller(Tenancies.named(ACCOUNT));
+        static final Oci OCI = new Oci(
+                TestServer.shared(),
+                CALLER,
+                ACCOUNT,
+                new RawOci(TestServer.shared().url(), CALLER.getKeyId()));
     }
 }

@@ -11,6 +11,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,9 +25,16 @@ public final class RawOci {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final String url;
+    private final @Nullable String keyId;
 
     public RawOci(String url) {
+        this(url, null);
+    }
+
+    /** @param keyId selects an account on a server without keys; null for the default account */
+    RawOci(String url, @Nullable String keyId) {
         this.url = url;
+        this.keyId = keyId;
     }
 
     /** The response to a request. */
@@ -124,7 +132,8 @@ public final class RawOci {
     }
 
     public HttpRequest.Builder request(String path) {
-        return Http.request(url + VERSION + path).timeout(TIMEOUT);
+        HttpRequest.Builder request = Http.request(url + VERSION + path).timeout(TIMEOUT);
+        return keyId == null ? request : request.header("Authorization", "Signature keyId=\"" + keyId + "\"");
     }
 
     public Answer send(HttpRequest.Builder request) {

@@ -10,6 +10,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.workrequest.WorkRequest;
 import dev.polyqueue.engine.workrequest.WorkRequestService;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestServer;
@@ -127,9 +128,7 @@ class CreationIT {
     }
 
     private static List<CompletableFuture<Answer>> concurrently(int times, Supplier<Answer> call) {
-        return Stream.generate(() -> CompletableFuture.supplyAsync(call))
-                .limit(times)
-                .toList();
+        return Stream.generate(() -> Background.call(call)).limit(times).toList();
     }
 
     private String queueWithGroups() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
 import dev.polyqueue.testing.PostgresChoice;
@@ -133,7 +134,7 @@ class MappingOutageIT {
             await().until(queue::inFlight, inFlight -> inFlight == 3);
             queue.function.awaitInvocations(1);
 
-            CompletableFuture<Void> stopped = CompletableFuture.runAsync(stopping::close);
+            CompletableFuture<Void> stopped = Background.run(stopping::close);
             await().pollInterval(Duration.ofMillis(10)).until(queue::visible, visible -> visible == 1);
             finish.countDown();
             assertThat(stopped).succeedsWithin(Duration.ofMinutes(1));

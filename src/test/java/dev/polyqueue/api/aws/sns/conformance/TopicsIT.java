@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.engine.topic.TopicService;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
@@ -266,8 +267,8 @@ class TopicsIT {
     void aTopicCannotHaveBothLargeMessagesAndAnIncompatibleSubscriber() {
         String topic = sns.topic();
 
-        CompletableFuture<Throwable> set = CompletableFuture.supplyAsync(
-                () -> catchThrowable(() -> sns.set(topic, "MaximumMessageSize", "262145")));
+        CompletableFuture<Throwable> set =
+                Background.call(() -> catchThrowable(() -> sns.set(topic, "MaximumMessageSize", "262145")));
         Throwable subscribe = catchThrowable(() -> sns.subscribe(topic, "sms", "+15550100", Map.of()));
 
         assertThat(Stream.of(set.join(), subscribe).filter(Objects::nonNull))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
+import dev.polyqueue.testing.Background;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ class AccountClocksIT {
         moved.send(queue, "a");
         moved.receiveOne(queue);
         CompletableFuture<List<Message>> poll =
-                CompletableFuture.supplyAsync(() -> moved.receive(queue, request -> request.waitTimeSeconds(20)));
+                Background.call(() -> moved.receive(queue, request -> request.waitTimeSeconds(20)));
 
         await().pollInterval(Duration.ofMillis(200)).until(() -> {
             other.advanceClock(Duration.ofMinutes(1));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.TestAccount;
 import dev.polyqueue.engine.message.search.QueueDepths;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import java.time.Duration;
@@ -147,7 +148,7 @@ class FairQueuesIT {
         send(queue, "noisy", 20);
         send(queue, "quiet", 1);
         CompletableFuture<List<Message>> poll =
-                CompletableFuture.supplyAsync(() -> sqs.receive(queue, request -> request.waitTimeSeconds(20)));
+                Background.call(() -> sqs.receive(queue, request -> request.waitTimeSeconds(20)));
         tools().awaitWaitingReceive(sqs.server);
 
         sqs.advanceClock(Duration.ofSeconds(6));

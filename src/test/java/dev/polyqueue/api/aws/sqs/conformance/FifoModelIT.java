@@ -7,6 +7,7 @@ import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.TestSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Sends the same random requests to a FIFO queue and to a model of one, and compares the results. */
 class FifoModelIT {
 
-    private static final int STEPS = 1500;
+    private static final int STEPS = TestSize.of(200, 1_500);
     private static final int GROUPS = 5;
     private static final String QUEUE = "{\"QueueUrl\":\"model.fifo\"";
 

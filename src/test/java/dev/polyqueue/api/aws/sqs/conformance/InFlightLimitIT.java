@@ -3,6 +3,7 @@ package dev.polyqueue.api.aws.sqs.conformance;
 import static dev.polyqueue.api.aws.sqs.conformance.Sqs.assertError;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -71,7 +72,7 @@ class InFlightLimitIT {
         sqs.send(queue, "a", "b", "c", "d");
         List<Message> received = sqs.receive(queue);
         CompletableFuture<List<Message>> poll =
-                CompletableFuture.supplyAsync(() -> sqs.receive(queue, request -> request.waitTimeSeconds(20)));
+                Background.call(() -> sqs.receive(queue, request -> request.waitTimeSeconds(20)));
 
         received.forEach(message -> sqs.delete(queue, message));
 

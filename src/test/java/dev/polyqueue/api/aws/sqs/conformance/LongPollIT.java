@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.SharedServer;
@@ -55,7 +56,7 @@ class LongPollIT {
         String path = URI.create(sqs.standard()).getPath();
         RawSqs.Caller http = new RawSqs(sqs.server).as(Sqs.ACCOUNT, Sqs.REGION);
         CompletableFuture<RawSqs.Answer> poll =
-                CompletableFuture.supplyAsync(() -> http.form(path, "Action=ReceiveMessage&WaitTimeSeconds=20"));
+                Background.call(() -> http.form(path, "Action=ReceiveMessage&WaitTimeSeconds=20"));
         awaitWaiting(1);
 
         http.form(path, "Action=SendMessage&MessageBody=hi");

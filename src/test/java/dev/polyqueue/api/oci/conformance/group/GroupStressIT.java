@@ -7,6 +7,7 @@ import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.TestSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ class GroupStressIT {
 
     private static final int PRODUCERS = 8;
     private static final int CONSUMERS = 16;
-    private static final int PUTS = Integer.getInteger("stress.puts", 20);
+    private static final int PUTS = Integer.getInteger("stress.puts", TestSize.of(2, 20));
     private static final long TIMEOUT = Duration.ofMinutes(2).toNanos();
 
     /** A consumer group, the rule of its filter, and the contents that were put for it and received from it. */

@@ -1,4 +1,4 @@
-package dev.polyqueue.resilience;
+package dev.polyqueue.testing;
 
 import static org.awaitility.Awaitility.await;
 
@@ -6,12 +6,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Runs calls that block, each in a thread of its own. */
-final class Background {
+/**
+ * Runs calls that block, each in its own thread. On Java's common pool, they would wait for other tests' long polls.
+ */
+public final class Background {
 
     private Background() {}
 
-    static <T> CompletableFuture<T> call(Supplier<T> call) {
+    public static <T> CompletableFuture<T> call(Supplier<T> call) {
         return CompletableFuture.supplyAsync(call, task -> {
             Thread thread = new Thread(task, "background-call");
             thread.setDaemon(true);
@@ -19,15 +21,15 @@ final class Background {
         });
     }
 
-    static CompletableFuture<?> run(Runnable task) {
+    public static CompletableFuture<Void> run(Runnable task) {
         return call(() -> {
             task.run();
-            return true;
+            return null;
         });
     }
 
     /** Waits for the result as long as for any other condition. */
-    static <T> T result(String what, CompletableFuture<T> future) {
+    public static <T> T result(String what, CompletableFuture<T> future) {
         await(what).pollInterval(Duration.ofMillis(10)).until(future::isDone);
         return future.join();
     }

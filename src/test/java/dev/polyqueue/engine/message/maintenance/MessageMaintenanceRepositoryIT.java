@@ -1,0 +1,68 @@
+package dev.polyqueue.engine.message.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.engine.citus.Shard;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Discarded;
+import dev.polyqueue.engine.message.store.MessageSql;
+import dev.polyqueue.testing.HeldLock;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Cleaning up skips the rows that a request or another server has locked, and leaves those that are still needed. */
+class MessageMaintenanceRepositoryIT {
+
+    private static final TestDatabase DATABASE = TestPostgres.newDatabaseWithTables();
+    private static final Shard<MaintainedConsumerGroup> QUEUE =
+            Shard.of(1, List.of(new MaintainedConsumerGroup(1, 1, "account", 60_000, false, Integer.MAX_VALUE)));
+
+    private final JdbcTemplate jdbc = DATABASE.jdbc();
+    private final MessageMaintenanceRepository repository = new MessageMaintenanceRepository(JdbcClient.create(jdbc));
+
+    @Test
+    void aLockedDeduplicationIdIsSkipped() {
+        jdbc.execute("""
+                INSERT INTO fifo_deduplication (queue_id, consumer_group_id, scope, deduplication, id, sequence, expires_at)
+                VALUES (1, 1, '', 'first', 1, 1, 1), (1, 1, '', 'second', 2, 2, 2)""");
+
+        try (HeldLock other = HeldLock.on(DATABASE, "fifo_deduplication WHERE deduplication = 'first'")) {
+            assertThat(repository.deleteDeduplicationIds(QUEUE, 0, 2)).isOne();
+        }
+    }
+
+    @Test
+    void aLockedReceiveAttemptIsSkipped() {
+        jdbc.execute("""
+                INSERT INTO receive_attempt (queue_id, consumer_group_id, attempt_id, receipts, expires_at)
+                VALUES (1, 1, 'first', '', 1), (1, 1, 'second', '', 2)""");
+
+        try (HeldLock other = HeldLock.on(DATABASE, "receive_attempt WHERE attempt_id = 'first'")) {
+            assertThat(repository.deleteReceiveAttempts(QUEUE, 0, 2)).isOne();
+        }
+    }
+
+    @Test
+    void anEmptyMessageGroupThatASendHasLockedIsSkipped() {
+        jdbc.execute(MessageSql.expand("""
+                INSERT INTO fifo_message_group (queue_id, consumer_group_id, message_group, version, first_sequence, ready_at)
+                VALUES (1, 1, 'first', 0, 0, ${emptySince(1)}), (1, 1, 'second', 0, 0, ${emptySince(2)})"""));
+
+        try (HeldLock other = HeldLock.on(DATABASE, "fifo_message_group WHERE message_group = 'first'")) {
+            assertThat(repository.deleteMessageGroups(QUEUE, 0, 2)).isOne();
+        }
+    }
+
+    @Test
+    void twoServersCleanUpDifferentConsumerGroups() {
+        jdbc.execute(
+                "INSERT INTO discarded_consumer_group (consumer_group_id, queue_id, since) VALUES (11, 1, 1), (12, 1, 2)");
+
+        try (HeldLock other = HeldLock.on(DATABASE, "discarded_consumer_group WHERE consumer_group_id = 11")) {
+            assertThat(repository.lockDiscarded(Shard.of(1, List.of()), 2)).contains(new Discarded(12, 1));
+        }
+    }
+}
