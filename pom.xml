@@ -42,7 +42,6 @@
     <swagger-parser.core.version>2.2.47</swagger-parser.core.version>
     <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
     <selenium.version>4.52.0</selenium.version>
-    <jacoco.version>0.8.14</jacoco.version>
     <!-- the same dates in every build, so that unchanged layers of the image stay identical -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -51,6 +50,7 @@
     <it.test>*IT</it.test>
     <!-- both leave out the tests marked @Slow, except in the profiles "ci" and "named-tests" -->
     <excludedGroups>slow</excludedGroups>
+    <test.full-size>false</test.full-size>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Tests get their own home directory. These variables must be hidden before a JVM or a browser starts, and the
          class TestEnvironment hides the rest -->
@@ -59,7 +59,7 @@
     <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler. Spring Boot's metrics
          keep soft references to stopped servers, which would fill the heap -->
     <argLine>
-      -Xms1g -Xmx2500m -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
+      -Dtest.full-size=${test.full-size} -Xms1g -Xmx2500m -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
       -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djdk.httpclient.allowRestrictedHeaders=host
       "-Duser.home=${test.home}" -Dtest.hide-variables
@@ -68,8 +68,8 @@
     <!-- OCI and MNS each have two SDKs with the same class names. Tests use OCI's modules and MNS 2, except in
          Failsafe's execution "other-sdks", which uses OCI's bundle and MNS 1 -->
     <maven.test.dependency.excludes>com.oracle.oci.sdk:oci-java-sdk-shaded-full</maven.test.dependency.excludes>
-    <other-sdks.excludes>*:oci-java-sdk-queue,*:oci-java-sdk-common*,*:oci-java-sdk-circuitbreaker,*:aliyun-sdk-mns</other-sdks.excludes>
-    <other-sdks.jar>${project.build.directory}/older-libraries/aliyun-sdk-mns.jar</other-sdks.jar>
+    <other-sdks.excludes>com.oracle.oci.sdk:*,*:aliyun-sdk-mns</other-sdks.excludes>
+    <other-sdks.classpath>${project.build.directory}/oci-bundle,${project.build.directory}/older-libraries/aliyun-sdk-mns.jar</other-sdks.classpath>
   </properties>
 
   <dependencies>
@@ -272,6 +272,28 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${java.version},)</version>
+                  <message>Polyqueue needs Java 17 or later. "mvn -version" shows which Java Maven uses. To choose another, set JAVA_HOME.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.8,)</version>
+                  <message>Polyqueue needs Maven 3.8 or later, but this is Maven ${maven.version}.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.antlr</groupId>
         <artifactId>antlr4-maven-plugin</artifactId>
@@ -526,10 +548,11 @@
           <artifactId>junit-platform-launcher</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- later versions print a notice into the output of every test run -->
         <dependency>
           <groupId>net.jqwik</groupId>
           <artifactId>jqwik</artifactId>
-          <version>1.10.1</version>
+          <version>1.9.3</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -634,7 +657,7 @@
                 <configuration>
                   <test>**/oci/conformance/group/*IT,**/mns/conformance/older/*IT</test>
                   <classpathDependencyExcludes>${other-sdks.excludes}</classpathDependencyExcludes>
-                  <additionalClasspathElements>${other-sdks.jar}</additionalClasspathElements>
+                  <additionalClasspathElements>${other-sdks.classpath}</additionalClasspathElements>
                 </configuration>
               </execution>
             </executions>
@@ -651,6 +674,21 @@
                 <configuration>
                   <includeScope>runtime</includeScope>
                   <outputFile>${project.build.directory}/server.classpath</outputFile>
+                </configuration>
+              </execution>
+              <!-- OCI's bundle is signed, and Java would check its 105,000 entries again for each new client. This
+                   unpacks the parts that the queue clients use -->
+              <execution>
+                <id>oci-bundle</id>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeArtifactIds>oci-java-sdk-shaded-full</includeArtifactIds>
+                  <includes>
+                    shaded/**,META-INF/services/**,com/oracle/bmc/*,com/oracle/bmc/auth/**,com/oracle/bmc/circuitbreaker/**,com/oracle/bmc/common/**,com/oracle/bmc/helper/**,com/oracle/bmc/http/**,com/oracle/bmc/internal/**,com/oracle/bmc/io/**,com/oracle/bmc/model/**,com/oracle/bmc/paginator/**,com/oracle/bmc/queue/**,com/oracle/bmc/requests/**,com/oracle/bmc/responses/**,com/oracle/bmc/retrier/**,com/oracle/bmc/serialization/**,com/oracle/bmc/util/**,com/oracle/bmc/waiter/**
+                  </includes>
+                  <outputDirectory>${project.build.directory}/oci-bundle</outputDirectory>
                 </configuration>
               </execution>
               <!-- second versions of libraries, which tests load separately -->
@@ -706,23 +744,6 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Measures every run, so that the report of the profile "ci" can include an earlier one -->
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <version>${jacoco.version}</version>
-            <executions>
-              <execution>
-                <id>agent</id>
-                <goals>
-                  <goal>prepare-agent</goal>
-                </goals>
-                <configuration>
-                  <includes>dev.polyqueue.*</includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
@@ -744,7 +765,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- -Dtest runs the tests that it names, even if they are marked @Slow -->
+    <!-- -Dtest runs the tests that it names, even if they are marked @Slow, and compiles only the edited files -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -754,17 +775,81 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
+      <build>
+        <plugins>
+          <!-- That misses the callers of a changed signature. Without these lists, the next full build compiles all -->
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-all-next-time</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs fuzz, model and stress tests at full size, and measures coverage. "mvn -P thorough jacoco:report" then
+         writes target/site/jacoco. The property lets .ci/run leave the README's command as it is -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <test.full-size>true</test.full-size>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <configuration>
+              <excludes>**/filter/grammar/**</excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>dev.polyqueue.*</includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Runs a single test with OCI's bundle or MNS 1: mvn test -P other-sdks -Dtest=GroupAdminIT -->
     <profile>
       <id>other-sdks</id>
       <properties>
         <maven.test.dependency.excludes>${other-sdks.excludes}</maven.test.dependency.excludes>
-        <maven.test.additionalClasspath>${other-sdks.jar}</maven.test.additionalClasspath>
+        <maven.test.additionalClasspath>${other-sdks.classpath}</maven.test.additionalClasspath>
       </properties>
     </profile>
-    <!-- Adds the tests marked @Slow, Error Prone with NullAway, the coverage report and the formatting check -->
+    <!-- Adds the tests marked @Slow, Error Prone with NullAway, and the formatting check -->
     <profile>
       <id>ci</id>
       <properties>
@@ -805,23 +890,6 @@
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
                   </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- the report is target/site/jacoco/index.html -->
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <version>${jacoco.version}</version>
-            <executions>
-              <execution>
-                <id>report</id>
-                <goals>
-                  <goal>report</goal>
-                </goals>
-                <configuration>
-                  <excludes>**/filter/grammar/**</excludes>
                 </configuration>
               </execution>
             </executions>

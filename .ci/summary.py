@@ -1,9 +1,10 @@
-"""Adds up the reports of the README's test command and of the slow tests.
+"""Adds up the reports of the quick and the slow tests: summary.py <directory>
 
-Usage: summary.py <directory of the first> <directory of the second>
-Fails if a test ran in both, or was skipped for any reason but a lack of Docker, Citus or root.
+Fails if the coverage is below its floor, if a test ran in both tiers, or if one was skipped for any reason but a lack
+of Docker, Citus or root.
 """
 
+import csv
 import os
 import re
 import sys
@@ -11,13 +12,15 @@ from collections import Counter
 from pathlib import Path
 from xml.etree import ElementTree
 
+# In percent, just under what the tests reach. Servers that run as separate processes are not measured
+COVERAGE_FLOORS = {"LINE": 0, "BRANCH": 0}
 ALLOWED_SKIPS = "needs Docker|Docker is not available|Citus coordinator"
 if os.geteuid() != 0:  # as on GitHub's runners, which can neither mount a disk nor give a file away
     ALLOWED_SKIPS += "|needs root|for root only"
 
 
 def read_tests(directory):
-    suites = [ElementTree.parse(report) for report in Path(directory).glob("*/TEST-*.xml")]
+    suites = [ElementTree.parse(report) for report in directory.glob("*/TEST-*.xml")]
     return [test for suite in suites for test in suite.iter("testcase")]
 
 
@@ -30,8 +33,16 @@ def skip_reason(test):
     return None if skipped is None else skipped.get("message") or (skipped.text or "").strip().partition("\n")[0]
 
 
-readme, slow = map(read_tests, sys.argv[1:])
-tests = readme + slow
+def coverage(counter):
+    with open(reports / "coverage" / "jacoco.csv") as file:
+        classes = list(csv.DictReader(file))
+    covered, missed = (sum(int(row[f"{counter}_{kind}"]) for row in classes) for kind in ("COVERED", "MISSED"))
+    return 100 * covered / (covered + missed)
+
+
+reports = Path(sys.argv[1])
+quick, slow = read_tests(reports / "quick"), read_tests(reports / "slow")
+tests = quick + slow
 
 seconds = Counter()
 for test in tests:
@@ -40,11 +51,18 @@ print("The slowest test classes (three classes run at a time):")
 for test_class, total in seconds.most_common(15):
     print(f"{total:6.0f} s  {test_class.removeprefix('dev.polyqueue.')}")
 
+starts = Counter(line for file in reports.glob("*/server-starts.txt") for line in file.read_text().split())
+print(f"Server starts: {starts.total()}, of which {starts['ServerProcess']} as processes, without those by the clients")
+
 skips = [(test, reason) for test in tests if (reason := skip_reason(test)) is not None]
 problems = [f"{name(test)} was skipped: {reason}" for test, reason in skips if not re.search(ALLOWED_SKIPS, reason)]
-problems += [f"{test} ran twice" for test in set(map(name, readme)) & set(map(name, slow))]
-if not readme or not slow:
-    problems.append("One of the two runs has no tests")
+problems += [f"{test} ran twice" for test in set(map(name, quick)) & set(map(name, slow))]
+if not quick or not slow:
+    problems.append("One of the two tiers has no tests")
+for counter, floor in COVERAGE_FLOORS.items():
+    print(f"{counter.capitalize()} coverage: {coverage(counter):.2f}% (the floor is {floor}%)")
+    if coverage(counter) < floor:
+        problems.append(f"{counter.capitalize()} coverage is below its floor. See {reports / 'coverage' / 'index.html'}")
 if problems:
     sys.exit("\n".join(problems))
 

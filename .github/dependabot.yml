@@ -14,6 +14,8 @@ updates:
       - dependency-name: 'org.antlr:*'
       # stands for the clients of years before
       - dependency-name: 'com.sun.xml.bind:jaxb-impl'
+      # from 1.10 on, it prints a notice into the output of every test run
+      - dependency-name: 'net.jqwik:*'
   - package-ecosystem: npm
     directories: [/clients/node, /examples/node-sqs-consumer, /examples/lambda-powertools, /examples/node-oci-consumer-groups, /examples/node-mns]
     schedule:

@@ -49,9 +49,9 @@ check() {
 
 source scripts/snippet.sh
 source scripts/containers/drop-in.sh
-source scripts/containers/engine.sh
+source scripts/stand-ins/engine.sh
 source scripts/containers/pages.sh
-source scripts/containers/stand-ins.sh
+source scripts/stand-ins/images.sh
 trap 'clean_up' EXIT
 trap 'exit 1' INT TERM
 

@@ -4,7 +4,7 @@
 # in scripts/examples/checks/<example> are added to the example's own, and the run must print each line of its
 # output.txt. An example with a build.gradle runs with Gradle if that is installed, as it is in CI, and otherwise with
 # Maven. They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python example needs pytest
-# and boto3. The Go example starts its own, and needs the packages that scripts/examples/debian-go.sh names.
+# and boto3. The Go example starts its own, and needs the packages that scripts/stand-ins/debian-go.sh names.
 #   scripts/examples.sh [--repeat N] [--bugs] [--own-server] [name...]
 #   --repeat N    runs each example N times, and stops at the first failure
 #   --bugs        applies each scripts/examples/bugs/<example>/<bug>.patch instead. The tests must then fail, and print
@@ -108,7 +108,7 @@ run_tests() {
   elif [[ -f build.gradle ]] && command -v gradle >/dev/null; then
     JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS-} ${quick_start[*]}" gradle --no-daemon --console=plain test --rerun
   elif [[ -f go.mod ]]; then
-    "$scripts/examples/go-compose.sh" "${POLYQUEUE_JAR:-$cache/polyqueue.jar}"
+    "$scripts/stand-ins/go-compose.sh" "${POLYQUEUE_JAR:-$cache/polyqueue.jar}"
   else
     MAVEN_OPTS=${quick_start[*]} mvn -q -B test -DargLine="${quick_start[*]}" -DfailIfNoTests
   fi

@@ -9,12 +9,19 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  test:
+  # The stages of .ci/run, side by side
+  stage:
+    name: ${{ matrix.stage }} (Java ${{ matrix.java }})
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
+        stage: [quick, static, lint, examples, slow]
+        java: [17, 21, 25]
+        exclude:
+          - { stage: lint, java: 21 }
+          - { stage: lint, java: 25 }
         include:
           - { java: 17, node: 20, python: '3.10' }
           - { java: 21, node: 22, python: '3.12' }
@@ -32,28 +39,55 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: ${{ matrix.python }}
-      - run: pip install pytest pytest-xdist boto3 'moto[server]'
-      - uses: ./.github/actions/install-linters
-      - run: .ci/run
-      - run: scripts/run-command.sh
+      - if: matrix.stage != 'quick' && matrix.stage != 'static'
+        run: pip install pytest pytest-xdist boto3 'moto[server]'
+      - if: matrix.stage != 'quick' && matrix.stage != 'static'
+        uses: ./.github/actions/install-linters
+      - run: .ci/run ${{ matrix.stage }}
+      - if: matrix.stage == 'examples'
+        run: scripts/run-command.sh
       - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() && (matrix.stage == 'quick' || matrix.stage == 'slow') }}
         with:
-          name: coverage-of-java-${{ matrix.java }}
-          path: target/ci/site/jacoco/
-      - uses: actions/upload-artifact@v7
-        if: failure()
-        with:
-          name: reports-of-java-${{ matrix.java }}
+          name: java-${{ matrix.java }}-${{ matrix.stage }}
           path: target/ci/
 
-  # The tests need Linux, so these systems get only what a user does first
+  report:
+    needs: stage
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 21, 25]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: java-${{ matrix.java }}-*
+          merge-multiple: true
+          path: target/ci
+      - run: .ci/run report | tee -a "$GITHUB_STEP_SUMMARY"
+        shell: bash # with pipefail
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
+        with:
+          name: coverage-of-java-${{ matrix.java }}
+          path: target/ci/coverage/
+
+  # What a user does first, and on macOS the quick tests. The slow tests need Linux
   first-use:
     strategy:
       fail-fast: false
       matrix:
         machine: [windows-2025, macos-15]
     runs-on: ${{ matrix.machine }}
-    timeout-minutes: 30
+    timeout-minutes: 45
     defaults:
       run:
         shell: bash
@@ -73,6 +107,9 @@ jobs:
           curl --fail --silent --show-error --data 'Action=CreateQueue&QueueName=orders' http://127.0.0.1:9324
       - name: Run a test whose client starts its own server
         run: mvn -B -ntp -f examples/spring-boot test -DfailIfNoTests
+      - name: Run the README's test command
+        if: runner.os == 'macOS'
+        run: mvn -B -ntp verify
 
   release-rehearsal:
     runs-on: ubuntu-24.04

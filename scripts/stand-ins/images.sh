@@ -69,8 +69,8 @@ add_postgres() {
   mkdir -p "$1/usr/lib/postgresql/18"
   tar -C "$1/usr/lib/postgresql/18" -xJf "$work"/binaries/postgres-*.txz
   chroot "$1" useradd --system --uid 999 --home-dir /var/lib/postgresql --create-home postgres
-  install scripts/containers/postgres-entry-point.sh "$1/usr/local/bin/docker-entrypoint.sh"
-  install scripts/containers/pg_isready "$1/usr/local/bin/pg_isready"
+  install scripts/stand-ins/postgres-entry-point.sh "$1/usr/local/bin/docker-entrypoint.sh"
+  install scripts/stand-ins/pg_isready "$1/usr/local/bin/pg_isready"
 }
 
 # Version 2 of the AWS CLI from conda-forge, where Amazon's image has it. Debian's is too old to know AWS_ENDPOINT_URL
@@ -99,5 +99,5 @@ stand_in() {
       echo 'CMD ["postgres"]'
       ;;
     *) return 1 ;;
-  esac | { echo "FROM $stand_in_base"; cat; } | DOCKER_BUILDKIT=1 docker build --tag "$1" --file - scripts/examples
+  esac | { echo "FROM $stand_in_base"; cat; } | DOCKER_BUILDKIT=1 docker build --tag "$1" --file - scripts/stand-ins
 }

@@ -1,0 +1,91 @@
+# shellcheck shell=bash
+# Installs what a new machine lacks, from Debian or conda-forge, and adds it to PATH. Sourced by .ci/run.
+: "${scratch:?}" "${user_home:?}"
+
+tools=${XDG_CACHE_HOME:-$user_home/.cache}/polyqueue-ci
+
+apt_install() {
+  local sudo=()
+  [[ $(id -u) == 0 ]] || sudo=(sudo -n)
+  "${sudo[@]}" apt-get update -q
+  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "$@"
+}
+
+# conda_install <name> <package>...: creates the environment $tools/<name>, unless an earlier run has
+conda_install() {
+  local prefix=$tools/$1
+  command -v micromamba >/dev/null || fail "Install ${*:2}, or install micromamba so that this script can do it."
+  if [[ ! -f $prefix/packages || $(< "$prefix/packages") != "${*:2}" ]]; then
+    rm -rf "$prefix"
+    HOME=$user_home micromamba create -q -y -p "$prefix" -c conda-forge "${@:2}"
+    echo "${*:2}" > "$prefix/packages"
+  fi
+}
+
+install_java_and_maven() {
+  local missing=()
+  [[ $(javac -version 2>&1) =~ javac\ ([0-9]+) ]] && ((BASH_REMATCH[1] >= 17)) || missing+=(openjdk-17-jdk-headless)
+  command -v mvn >/dev/null || missing+=(maven)
+  ((${#missing[@]} == 0)) || apt_install "${missing[@]}"
+}
+
+# The versions are fixed, because findings differ between versions
+install_linters() {
+  local linter linters
+  mapfile -t linters < <(grep -v '^#' scripts/linters.txt)
+  for linter in "${linters[@]}"; do
+    if ! "${linter%%=*}" --version 2>/dev/null | grep -wF "${linter##*=}" >/dev/null; then
+      conda_install linters "${linters[@]}"
+      ln -s "$tools/linters/bin/${linter%%=*}" "$scratch/bin" # not all of bin, which has another Python
+    fi
+  done
+  PATH=$scratch/bin:$PATH
+}
+
+# Everything that the stages need besides Java and Maven. Runs in the clone
+install_tools() {
+  [[ ! -d $scratch/bin ]] || return 0
+  mkdir "$scratch/bin"
+  local program missing=()
+  for program in curl jq nginx pgbouncer; do
+    PATH=$PATH:/usr/sbin command -v "$program" >/dev/null || missing+=("$program")
+  done
+  { command -v chromedriver && { command -v chromium || command -v google-chrome; }; } >/dev/null ||
+    missing+=(chromium-headless-shell chromium-driver)
+  compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing+=(postgresql) # the bundled one has no pg_dump
+  [[ -d /usr/share/i18n/locales ]] || missing+=(locales)
+  [[ -x /usr/bin/go && -d /usr/share/gocode/src/github.com/aws/aws-sdk-go-v2 ]] ||
+    missing+=(golang-go golang-github-aws-aws-sdk-go-v2-dev)
+  export GOCACHE=$tools/go-build
+  ((${#missing[@]} == 0)) || apt_install "${missing[@]}"
+
+  # Debian 12's versions of these are too old
+  if ! node -e 'const [major, minor] = process.versions.node.split("."); process.exit(major * 100 + +minor < 2019 ? 1 : 0)' 2>/dev/null; then
+    conda_install node 'nodejs>=22'
+    PATH=$tools/node/bin:$PATH
+  fi
+  if ! python3 -c 'import boto3, flask, moto, pip, pytest, sys, xdist
+assert sys.version_info >= (3, 10) and pytest.version_tuple >= (8,) and int(boto3.__version__.split(".")[1]) >= 28' 2>/dev/null; then
+    conda_install python python pip pytest pytest-xdist boto3 'moto>=5'
+    PATH=$tools/python/bin:$PATH
+  fi
+  # For CloudsIT. Java 18 added jwebserver
+  if ! { command -v jwebserver || compgen -G '/usr/lib/jvm/*/bin/jwebserver'; } >/dev/null; then
+    conda_install jdk 'openjdk>=21'
+    PATH=$PATH:$tools/jdk/lib/jvm/bin # last, so that the build keeps its Java
+  fi
+  if ! aws --version >/dev/null 2>&1; then
+    conda_install awscli awscli
+    PATH=$PATH:$tools/awscli/bin # last, because it brings another Python
+  fi
+
+  install_linters
+  if ! gradle --version 2>/dev/null | grep -E '^Gradle ([89]|[1-9][0-9])\.' >/dev/null; then # Debian 12 has version 4
+    conda_install gradle 'gradle>=9'
+    ln -s "$tools/gradle/bin/gradle" "$scratch/bin" # not all of bin, which has another Java
+  fi
+
+  [[ ! -f $user_home/.npmrc ]] || ln -s "$user_home/.npmrc" "$HOME"
+  export npm_config_cache=$user_home/.npm
+  (cd clients/node && npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error)
+}
