@@ -21,6 +21,7 @@ import com.amazonaws.services.lambda.runtime.serialization.events.LambdaEventSer
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.junit.Trigger;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -227,6 +228,7 @@ class JUnitTriggerIT {
     }
 
     @Test
+    @Slow
     void aClosedTriggerFinishesItsInvocationAndGetsNoOther() throws Exception {
         CompletableFuture<Boolean> started = new CompletableFuture<>();
         CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();

@@ -168,6 +168,7 @@ class PagesIT {
 
     @ParameterizedTest
     @MethodSource("pages")
+    @Slow
     void sqlSnippetsWork(Path page) throws Exception {
         for (Snippet snippet : in(page, "sql").toList()) {
             if (snippet.notRun().isEmpty()) {

@@ -14,7 +14,6 @@ import dev.polyqueue.engine.bulk.BulkTaskService;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.SentMessage;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.queue.ConsumerGroup;

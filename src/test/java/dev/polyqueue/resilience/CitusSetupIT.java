@@ -1,12 +1,12 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.TransactionRunner;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;

@@ -1,6 +1,5 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.aliyun.mns.common.ServiceException;
 import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.api.mns.conformance.TestTopic;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.HaltedNode;
 import dev.polyqueue.testing.Slow;

@@ -1,9 +1,9 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.conformance.TestTopic;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.TestDatabase;
 import java.sql.SQLException;
 import java.util.List;

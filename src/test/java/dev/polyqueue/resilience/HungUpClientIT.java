@@ -1,9 +1,9 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.util.ArrayList;

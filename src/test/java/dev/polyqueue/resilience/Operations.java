@@ -1,6 +1,5 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import com.oracle.bmc.queue.model.GetMessage;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.api.oci.conformance.Oci;
+import dev.polyqueue.testing.Background;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

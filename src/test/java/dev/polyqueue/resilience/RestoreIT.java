@@ -1,6 +1,5 @@
 package dev.polyqueue.resilience;
 
-import dev.polyqueue.testing.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +14,7 @@ import com.oracle.bmc.queue.requests.PurgeQueueRequest;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.api.mns.conformance.TestTopic;
+import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.PostgresChoice;
 import dev.polyqueue.testing.Slow;

@@ -1,8 +1,8 @@
 package dev.polyqueue.testing;
 
 import dev.polyqueue.engine.secret.ClusterSecretService;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;

@@ -1,8 +1,8 @@
 package dev.polyqueue.testing;
 
 import com.tngtech.archunit.ArchConfiguration;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
 
 /** Reads the tests' class files, some of which cannot be loaded without another SDK. */

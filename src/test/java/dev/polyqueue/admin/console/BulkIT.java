@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ class BulkIT {
     }
 
     @Test
+    @Slow
     void allMatchingMessagesAreDeletedWhileTheQueueIsInUse() {
         String queue = client.createQueue("used");
         sendMany(queue, 3_000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,6 +76,7 @@ class OverviewIT {
     }
 
     @Test
+    @Slow
     void aQueueIsPolledForAsLongAsAConsumerWaits() {
         String queue = client.createQueue("orders");
         assertThat(client.get("").at("/queues/0").has("secondsSincePoll")).isFalse();
@@ -149,6 +151,7 @@ class OverviewIT {
     }
 
     @Test
+    @Slow
     void withManyQueuesTheDiagramShowsTheConnectedOnes() {
         IntStream.range(0, 100).forEach(i -> client.createQueue("alone-" + i));
         client.createQueue("z-dead");

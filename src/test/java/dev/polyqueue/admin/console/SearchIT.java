@@ -7,6 +7,7 @@ import com.aliyun.mns.model.Message;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -186,6 +187,7 @@ class SearchIT {
 
     @ParameterizedTest
     @MethodSource("encodings")
+    @Slow
     void listsExportsAndTasksSelectByTheContentInsideEncodingsAndEnvelopes(UnaryOperator<String> encoding) {
         String padding = "x".repeat(400);
         String wanted = encoding.apply("{\"note\":\"" + padding + "\",\"city\":\"Zürich\"}");

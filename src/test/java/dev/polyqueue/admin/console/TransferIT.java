@@ -6,6 +6,7 @@ import com.aliyun.mns.model.Message;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -92,6 +93,7 @@ class TransferIT {
     }
 
     @Test
+    @Slow
     void aLargeQueueIsExportedCompletelyWhileItsMessagesAreReceived() {
         String queue = client.createQueue("large");
         for (int i = 0; i < 2_000; i += 10) {

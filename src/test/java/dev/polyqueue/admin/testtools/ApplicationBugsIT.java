@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Receiver;
+import dev.polyqueue.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -71,6 +72,7 @@ class ApplicationBugsIT {
             body.error=lost               |
             attribute.color=Blue          |
             """)
+    @Slow
     void anAbsenceCheckWarnsOfANearMiss(String criteria, @Nullable String difference) {
         var color = software.amazon.awssdk.services.sqs.model.MessageAttributeValue.builder()
                 .dataType("String")
@@ -194,6 +196,7 @@ class ApplicationBugsIT {
     }
 
     @Test
+    @Slow
     void nothingIsProvedWhileAMessageWaitsForAConsumerThatHasCrashed() {
         account.send(orders, "order");
         account.sqs.receiveMessage(request -> request.queueUrl(orders).visibilityTimeout(0));
@@ -205,6 +208,7 @@ class ApplicationBugsIT {
     }
 
     @Test
+    @Slow
     void aBusyAccountFailsOnlyForAMessageThatIsNeverFinished() {
         account.send(orders, "first");
         Message held = account.receive(orders).get(0);

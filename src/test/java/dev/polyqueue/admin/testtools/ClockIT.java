@@ -12,6 +12,7 @@ import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +63,7 @@ class ClockIT {
 
     @Test
     @UsesExclusiveServer
+    @Slow
     void longPollsHaveTheirMessagesByTheTimeTheClockHasMoved() {
         TestAccount alone = TestAccount.on(SoleAccounts.SERVER);
         String queue = alone.createQueue("orders", Map.of(QueueAttributeName.DELAY_SECONDS, "900"));
@@ -84,6 +86,7 @@ class ClockIT {
 
     @Test
     @UsesExclusiveServer
+    @Slow
     void aDayOfPushRetriesRunsOnSchedule() {
         SoleAccounts.MNS.createPushKey();
         ClockRegistry clocks = SoleAccounts.SERVER.bean(ClockRegistry.class);

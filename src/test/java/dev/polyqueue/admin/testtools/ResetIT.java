@@ -9,6 +9,7 @@ import com.aliyun.mns.model.QueueMeta;
 import com.aliyun.mns.model.TopicMessage;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestSize;
 import java.sql.Connection;
@@ -181,6 +182,7 @@ class ResetIT {
     }
 
     @Test
+    @Slow
     void manyAccountsMoveTheirClocksAndAreDeletedWithoutSeeingEachOther() throws Exception {
         ExecutorService clients = Executors.newFixedThreadPool(16);
         try {

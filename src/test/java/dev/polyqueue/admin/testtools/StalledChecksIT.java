@@ -11,6 +11,7 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.sql.Connection;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks whose database calls do not return. */
 @UsesExclusiveServer
+@Slow
 class StalledChecksIT {
 
     @Test

@@ -15,6 +15,7 @@ import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,6 +58,7 @@ class TriggerClockIT extends TriggerFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"orders", "orders.fifo"})
+    @Slow
     void anInvocationThatOutlastsTheWaitIsNotRepeated(String queue) {
         CompletableFuture<Answer> answer = hold(endpoint);
         attach(queue);
@@ -156,6 +158,7 @@ class TriggerClockIT extends TriggerFixture {
 
     @ParameterizedTest
     @CsvSource({"orders.fifo,0,2", "quick,300,3"})
+    @Slow
     void fifoQueuesAndWindowsLeadToADeadLetterToo(String queue, int window, int deliveries) {
         endpoint.answering(FAILURE);
         attach(queue, "'MaximumBatchingWindowInSeconds':" + window);
@@ -202,6 +205,7 @@ class TriggerClockIT extends TriggerFixture {
     }
 
     @Test
+    @Slow
     void advancingUntilADeadLetterDoesNotWaitForABackoff() {
         must("clock/freeze", "");
         IntStream.range(0, 20).forEach(i -> send("quick", "m" + i));

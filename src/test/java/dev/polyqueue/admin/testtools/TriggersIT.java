@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -147,6 +148,7 @@ class TriggersIT extends TriggerFixture {
     }
 
     @Test
+    @Slow
     void aTriggerWhoseListenerIsGoneIsRemovedButADeclaredOneIsNot() {
         attach("orders");
         endpoint.close();
@@ -164,6 +166,7 @@ class TriggersIT extends TriggerFixture {
     }
 
     @Test
+    @Slow
     void aTriggerThatIsOnlyThrottledStays() {
         endpoint.answering(Answer.of(429, ""));
         attach("orders");
@@ -209,6 +212,7 @@ class TriggersIT extends TriggerFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Slow
     void aLateOutcomeIsDiscarded(boolean succeeds) {
         declaredEndpoint.start();
         must("clock/advance", "{'by':'1h'}");

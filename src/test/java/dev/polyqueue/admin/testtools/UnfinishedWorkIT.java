@@ -9,6 +9,7 @@ import com.aliyun.mns.model.RawTopicMessage;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.api.mns.conformance.Receiver;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,7 @@ class UnfinishedWorkIT {
 
     @ParameterizedTest
     @EnumSource
+    @Slow
     void aResetForgetsAnEarlierTestsPolls(Input input) {
         receive(input);
         tools.post("reset", "");
@@ -135,6 +137,7 @@ class UnfinishedWorkIT {
     }
 
     @Test
+    @Slow
     void aLongPollThatOutlivesAResetStillCounts() {
         String orders = account.url("orders");
         var poll = tools.beginReceive(orders);
@@ -148,6 +151,7 @@ class UnfinishedWorkIT {
     }
 
     @Test
+    @Slow
     void anOrderThatGetsStuckAfterSeveralStepsIsUnfinished() {
         String orders = account.url("orders");
         send(Input.SQS);
@@ -166,6 +170,7 @@ class UnfinishedWorkIT {
     }
 
     @Test
+    @Slow
     void aDuplicateThatIsStillToComeIsUnfinished() {
         String orders = account.url("orders");
         receive(Input.SQS);
@@ -291,6 +296,7 @@ class UnfinishedWorkIT {
     }
 
     @Test
+    @Slow
     void aProducerMaySendNothingUnlessItUsesTheDefaultAccount() {
         String name = "refunds-" + UUID.randomUUID();
         TestAccount application = TestAccount.on(TestServer.shared(), "credentials-of-its-own");

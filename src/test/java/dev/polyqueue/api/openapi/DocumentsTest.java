@@ -6,6 +6,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
+import dev.polyqueue.testing.Slow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,7 @@ class DocumentsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Slow
     void openApiDocumentsAreValid(ApiDocument name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream(name.path())) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -3,6 +3,7 @@ package dev.polyqueue.api.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.util.List;
@@ -34,6 +35,7 @@ class ExamplesIT {
     @ParameterizedTest
     @EnumSource
     @UsesExclusiveServer
+    @Slow
     void everyExampleIsAnsweredAsDocumented(ApiDocument name) {
         Document document = Document.of(name);
         Caller caller = new Caller(server.url());

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.openapi;
 
 import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.UsesExclusiveServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,7 @@ class FuzzedRequestsIT {
 
     /** Some values are JSON, in which the character is escaped. */
     @Test
+    @Slow
     void anySnsParameterMayContainANullCharacter() {
         for (String example : FuzzClient.examples(ApiDocument.SNS)) {
             QUERY_VALUE.matcher(example).results().forEach(value -> sendWith(example, value.end(), "%00"));
@@ -57,6 +59,7 @@ class FuzzedRequestsIT {
 
     /** PostgreSQL accepts no text that contains one. */
     @Test
+    @Slow
     void anyTextMayContainANullCharacter() {
         for (String example : FuzzClient.examples(ApiDocument.values())) {
             Matcher text = JSON_TEXT.matcher(example);

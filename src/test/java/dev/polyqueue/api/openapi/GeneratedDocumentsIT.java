@@ -2,6 +2,7 @@ package dev.polyqueue.api.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
 /** The files in {@code openapi} are what Springdoc generates. {@code -Dopenapi.write=true} rewrites them. */
+@Slow
 class GeneratedDocumentsIT {
 
     private static final String HEADER =

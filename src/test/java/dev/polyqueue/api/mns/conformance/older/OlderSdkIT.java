@@ -10,6 +10,7 @@ import com.aliyun.mns.common.ServiceException;
 import dev.polyqueue.api.mns.conformance.EveryOperationIT;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Version 1.4.0 of the SDK. Calls what the newer version does not have through reflection. */
+@Slow
 class OlderSdkIT extends EveryOperationIT {
 
     /** One has a slash at the end of its endpoint, which this version doubles in its requests. */

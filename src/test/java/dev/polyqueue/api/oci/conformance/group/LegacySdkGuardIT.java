@@ -3,6 +3,7 @@ package dev.polyqueue.api.oci.conformance.group;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.junit.OciRequestGuard;
+import dev.polyqueue.testing.Slow;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Calls the Java client's guard as version 2 of OCI's SDK does. It is in this package for the bundle's Jersey. */
+@Slow
 class LegacySdkGuardIT {
 
     private static final String REFUSING = "dev.polyqueue.refusing-queue-hosts";

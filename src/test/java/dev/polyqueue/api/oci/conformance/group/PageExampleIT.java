@@ -18,6 +18,7 @@ import com.oracle.bmc.queue.requests.GetMessagesRequest;
 import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
 import com.oracle.bmc.queue.requests.PutMessagesRequest;
 import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.Snippet;
 import dev.polyqueue.testing.TestServer;
 import java.util.ArrayList;
@@ -118,6 +119,7 @@ class PageExampleIT {
     }
 
     @Test
+    @Slow
     void theDocumentedConsumerGroupsExampleWorks() throws Exception {
         example(TestServer.shared().url());
         assertThat(printed).containsExactly("everybody: lunch, server, trial", "expenses: lunch", "large sums: server");
