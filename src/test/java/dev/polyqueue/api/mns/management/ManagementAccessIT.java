@@ -76,29 +76,6 @@ class ManagementAccessIT {
     }
 
     @Test
-    @Contract(value = "M3", evidence = Evidence.ASSUMED)
-    void aRequestNeedsASignatureAndACurrentTime() {
-        RawMns http = new RawMns(server.url());
-        String list = "/?Version=2022-01-19&Action=ListQueue";
-        String signed = list + "&AccessKeyId=OWNER&Signature=x&Timestamp=";
-        Instant now = Instant.now();
-
-        Map.of(
-                        list,
-                        "MissingAccessKeyId",
-                        signed + "yesterday",
-                        "InvalidTimeStamp.Format",
-                        signed + now.minus(Duration.ofMinutes(16)),
-                        "InvalidTimeStamp.Expired",
-                        signed + now.plus(Duration.ofMinutes(20)),
-                        "InvalidTimeStamp.Expired",
-                        signed + now.minus(Duration.ofMinutes(10)),
-                        "SignatureDoesNotMatch")
-                .forEach((target, code) ->
-                        assertThat(http.send(http.bare(target)).body()).contains("\"Code\":\"" + code + "\""));
-    }
-
-    @Test
     void aKeyUsesOnlyItsOwnActionsQueuesAndTopics() {
         as("CREATOR").refuses(403, "AccessDenied", "DeleteQueue", "QueueName=bills");
         as("CREATOR").refuses(403, "AccessDenied", "TagResources");

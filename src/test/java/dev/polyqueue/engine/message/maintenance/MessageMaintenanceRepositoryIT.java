@@ -65,4 +65,18 @@ class MessageMaintenanceRepositoryIT {
             assertThat(repository.lockDiscarded(Shard.of(1, List.of()), 2)).contains(new Discarded(12, 1));
         }
     }
+
+    @Test
+    void sharedContentStaysUntilTheLastConsumerGroupIsDiscarded() {
+        jdbc.execute("""
+                INSERT INTO active_consumer_group (queue_id, queue_version, consumer_group_id) VALUES (2, 0, 22);
+                INSERT INTO payload (queue_id, id, body) VALUES (2, 1, 'shared')""");
+
+        repository.deleteSomeRows(new Discarded(21, 2));
+        assertThat(jdbc.queryForList("SELECT id FROM payload")).hasSize(1);
+
+        jdbc.execute("DELETE FROM active_consumer_group WHERE queue_id = 2");
+        repository.deleteSomeRows(new Discarded(22, 2));
+        assertThat(jdbc.queryForList("SELECT id FROM payload")).isEmpty();
+    }
 }

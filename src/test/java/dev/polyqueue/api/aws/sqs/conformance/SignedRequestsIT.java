@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.sqs.conformance;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
@@ -153,6 +154,18 @@ class SignedRequestsIT {
         assertThat(send(true, KEY, "secret", Duration.ofMinutes(16), header -> header)
                         .body())
                 .contains("Signature not yet current: ", " + 15 min.)");
+        assertThat(presigned("/?Action=ListQueues", Duration.ofMinutes(16)).body())
+                .contains("Signature not yet current: ");
+    }
+
+    /** Otherwise, a key derived for "2026" would be good for a whole year. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/$1/", "/$1$2T/", "/20200101/"})
+    void theCredentialScopeMustNameTheDayOfTheSignature(String date) {
+        Answer refused =
+                send(true, KEY, "secret", Duration.ZERO, header -> header.replaceFirst("/(\\d{4})(\\d{4})/", date));
+
+        assertThat(refused.body()).contains("Date in Credential scope does not match");
     }
 
     @Test

@@ -78,6 +78,7 @@ class QueuePolicyTest {
                 "'Principal':{'AWS':'arn:aws:iam::111122223333:user/other'},'Action':'*','Resource':'*'|NONE",
                 "'Principal':{'AWS':'arn:aws:iam::111122223333:role/orders'},'Action':'*','Resource':'*'|NONE",
                 "'Principal':{'Service':'sns.amazonaws.com'},'Action':'*','Resource':'*'|NONE",
+                "'Principal':{'Service':['*','orders']},'Action':'*','Resource':'*'|NONE",
                 "'Principal':'*','Action':'sqs:ReceiveMessage','Resource':'*'|NONE",
                 "'Principal':'*','Action':'*','Resource':'arn:aws:sqs:eu-west-1:444455556666:other'|NONE",
                 "'Principal':'*','Action':'*','Resource':'arn:aws:sqs:eu-west-1:444455556666:${aws:username}'|NONE",
