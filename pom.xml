@@ -61,8 +61,7 @@
     <argLine>
       -Dtest.full-size=${test.full-size} -Xms1g -Xmx2500m -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
       -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
-      -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djdk.httpclient.allowRestrictedHeaders=host
-      "-Duser.home=${test.home}" -Dtest.hide-variables
+      -Djava.util.concurrent.ForkJoinPool.common.parallelism=2
       --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
     </argLine>
     <!-- OCI and MNS each have two SDKs with the same class names. Tests use OCI's modules and MNS 2, except in
@@ -621,26 +620,12 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <excludedEnvironmentVariables>${test.hidden}</excludedEnvironmentVariables>
-              <environmentVariables>
-                <HOME>${test.home}</HOME>
-                <USERPROFILE>${test.home}</USERPROFILE>
-                <LOCALAPPDATA>${test.home}</LOCALAPPDATA>
-                <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
-                <npm_config_userconfig>${user.home}/.npmrc</npm_config_userconfig>
-              </environmentVariables>
             </configuration>
           </plugin>
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <excludedEnvironmentVariables>${test.hidden}</excludedEnvironmentVariables>
-              <environmentVariables>
-                <HOME>${test.home}</HOME>
-                <USERPROFILE>${test.home}</USERPROFILE>
-                <LOCALAPPDATA>${test.home}</LOCALAPPDATA>
-                <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
-                <npm_config_userconfig>${user.home}/.npmrc</npm_config_userconfig>
-              </environmentVariables>
             </configuration>
             <executions>
               <execution>
