@@ -1,5 +1,9 @@
 package dev.polyqueue;
 
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.io.File;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -29,7 +33,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.boot.test.system.CapturedOutput;
 
 /**
- * Keeps {@code mvn verify} quick and free of skipped tests, by following the calls of each test that is not
+ * Keeps {@code mvn verify} quick, portable and free of skipped tests, by following the calls of each test that is not
  * {@link Slow}.
  */
 class TestTiersTest {
@@ -44,11 +48,21 @@ class TestTiersTest {
             "org\\.openqa\\.selenium\\..*",
             "org\\.(junit|assertj)\\..*\\.Assumptions\\..*"));
 
+    /**
+     * What commonly works only on Linux: its file systems, loopback addresses besides 127.0.0.1, and resolving the
+     * machine's own name.
+     */
+    private static final Pattern NEEDS_LINUX =
+            Pattern.compile("\"/(proc|sys)\\b|127\\.0\\.0\\.(?![01]\\b)\\d|\\.getLocalHost\\(");
+
     /** The classes that start what all tests share. */
     private static final Set<String> SHARED =
             Set.of(SharedServer.class.getName(), TestPostgres.class.getName(), CitusCluster.class.getName());
 
     private static final JavaClasses TESTS = TestClasses.in("dev.polyqueue");
+
+    /** Each is a package, a space and a location such as {@code (Name.java:12)}. ArchUnit doesn't see strings. */
+    private static final Set<String> LINES_THAT_NEED_LINUX = linesThatNeedLinux();
 
     @Test
     void testsThatStartSomethingOrCanBeSkippedAreSlow() {
@@ -156,11 +170,33 @@ class TestTiersTest {
                                 access.getName(),
                                 access.getSourceCodeLocation()));
             }
+            if (LINES_THAT_NEED_LINUX.contains(code.getOwner().getPackageName() + " " + access.getSourceCodeLocation())) {
+                return Optional.of("needs Linux, and so @EnabledOnOs too " + access.getSourceCodeLocation());
+            }
         }
         return code.getAccessesFromSelf().stream()
                 .flatMap(TestTiersTest::executedBy)
                 .flatMap(next -> slowCall(next, visited).stream())
                 .findFirst();
+    }
+
+    private static Set<String> linesThatNeedLinux() {
+        Path sources = Path.of("src", "test", "java");
+        Set<String> found = new HashSet<>();
+        try (Stream<Path> files = Files.walk(sources)) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                String packageName = sources.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
+                List<String> lines = Files.readAllLines(file);
+                for (int i = 0; i < lines.size(); i++) {
+                    if (NEEDS_LINUX.matcher(lines.get(i)).find()) {
+                        found.add("%s (%s:%s)".formatted(packageName, file.getFileName(), i + 1));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return found;
     }
 
     /** The called method, and the static initializer of the class that is used. */

@@ -96,7 +96,7 @@ class PagesIT {
             return Stream.of(
                             Stream.of("README.md", "CONTRIBUTING.md", "bench/README.md", "bench/profile.md")
                                     .map(Path::of),
-                            clients.map(client -> client.resolve("README.md")).sorted(),
+                            clients.filter(Files::isDirectory).map(client -> client.resolve("README.md")).sorted(),
                             docs.filter(page -> page.toString().endsWith(".md"))
                                     .filter(page -> !page.startsWith("docs/contract"))
                                     .sorted())
@@ -217,7 +217,7 @@ class PagesIT {
                                             "bench/results.md",
                                             "examples/README.md")
                                     .map(Path::of),
-                            contracts,
+                            contracts.filter(page -> page.toString().endsWith(".md")),
                             examples.map(example -> example.resolve("README.md"))
                                     .filter(Files::exists))
                     .flatMap(pages -> pages)

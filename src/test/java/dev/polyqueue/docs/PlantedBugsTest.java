@@ -20,7 +20,7 @@ class PlantedBugsTest {
     void eachPatchIsInTheDirectoryOfTheExampleThatItChanges() throws IOException {
         List<Path> patches;
         try (Stream<Path> files = Files.walk(BUGS)) {
-            patches = files.filter(Files::isRegularFile).toList();
+            patches = files.filter(file -> file.toString().endsWith(".patch")).toList();
         }
 
         assertThat(patches).isNotEmpty().allSatisfy(patch -> {

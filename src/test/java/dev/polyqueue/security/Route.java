@@ -69,7 +69,8 @@ record Route(@Nullable Api api, RawRequest request, boolean takesBody) {
             return List.of(example(pattern));
         }
         try (Stream<Path> files = Files.list(Path.of("src/main/resources/static/console"))) {
-            return files.map(file -> "/console/" + file.getFileName()).toList();
+            return files.filter(file -> !file.toFile().isHidden()) // such as macOS's .DS_Store
+.map(file -> "/console/" + file.getFileName()).toList();
         }
     }
 

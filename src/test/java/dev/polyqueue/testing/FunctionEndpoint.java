@@ -38,7 +38,6 @@ public final class FunctionEndpoint implements AutoCloseable {
 
     private static final int BACKLOG = 200;
 
-    private final Socket reservedPort = new Socket();
     private final ServerSocket server;
     private final int port;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -161,12 +160,8 @@ public final class FunctionEndpoint implements AutoCloseable {
     private FunctionEndpoint(boolean listening) {
         try {
             server = new ServerSocket();
-            if (listening) {
-                port = listen(0);
-            } else {
-                reservedPort.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-                port = reservedPort.getLocalPort();
-            }
+            // Binding would reserve the port too, but macOS then ignores connections instead of refusing them
+            port = listening ? listen(0) : ServerProcess.freePort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -179,7 +174,6 @@ public final class FunctionEndpoint implements AutoCloseable {
 
     public void start() {
         try {
-            reservedPort.close();
             listen(port);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -330,7 +324,6 @@ public final class FunctionEndpoint implements AutoCloseable {
     @Override
     public void close() {
         try {
-            reservedPort.close();
             server.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,10 @@
 package dev.polyqueue.api.mns.conformance;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import java.net.UnknownHostException;
+import java.net.InetAddress;
+import dev.polyqueue.testing.Slow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -189,16 +194,21 @@ class PushRetryIT {
         assertThat(receiver.posts()).isEmpty();
     }
 
+    /** For 0.0.0.0, Java connects to the address of this machine's name, which a Mac often cannot resolve. */
     @Test
+    @Slow
+    @EnabledOnOs(OS.LINUX)
     @Contract(value = "4.5", evidence = Evidence.ASSUMED)
-    void hostsAllowedByTheSettingsReceivePushes() {
+    void hostsAllowedByTheSettingsReceivePushes() throws UnknownHostException {
         TestServer lenient = SharedServer.LIMITED.get();
         Mns other = Mns.on(lenient);
         other.createPushKey();
         TestTopic itsTopic = TestTopic.create(other);
-        itsTopic.subscribe("s", "http://0.0.0.0:" + receiver.port() + "/", NotifyContentFormat.SIMPLIFIED);
-        itsTopic.publish("x");
-        await().until(() -> receiver.posts().size() == 1);
+        try (Receiver named = new Receiver(null, InetAddress.getLocalHost())) {
+            itsTopic.subscribe("s", "http://0.0.0.0:" + named.port() + "/", NotifyContentFormat.SIMPLIFIED);
+            itsTopic.publish("x");
+            await().until(() -> named.posts().size() == 1);
+        }
         other.client().close();
     }
 

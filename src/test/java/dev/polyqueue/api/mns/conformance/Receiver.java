@@ -57,7 +57,11 @@ public final class Receiver implements AutoCloseable {
 
     /** @param tls null for plain HTTP */
     public Receiver(@Nullable SSLContext tls) {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        this(tls, InetAddress.getLoopbackAddress());
+    }
+
+    Receiver(@Nullable SSLContext tls, InetAddress host) {
+        InetSocketAddress address = new InetSocketAddress(host, 0);
         try {
             server = tls == null ? HttpServer.create(address, 100) : HttpsServer.create(address, 100);
         } catch (IOException e) {
