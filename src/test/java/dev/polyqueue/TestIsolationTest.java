@@ -1,20 +1,10 @@
 package dev.polyqueue;
 
-import org.junit.platform.launcher.listeners.TestExecutionSummary;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import java.net.http.HttpRequest;
-import java.io.PrintWriter;
-import static org.junit.platform.launcher.TagFilter.excludeTags;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.launcher.TagFilter.excludeTags;
 import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
 
 import dev.polyqueue.cache.UserCache;
@@ -23,12 +13,22 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestEnvironment;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Checks that the tests stay away from the user's files and settings. {@code .ci/run} sets decoys. */
 class TestIsolationTest {

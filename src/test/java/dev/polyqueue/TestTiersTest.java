@@ -1,9 +1,5 @@
 package dev.polyqueue;
 
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import java.io.File;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -21,6 +17,11 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestClasses;
 import dev.polyqueue.testing.TestPostgres;
 import java.net.http.HttpClient;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -170,7 +171,8 @@ class TestTiersTest {
                                 access.getName(),
                                 access.getSourceCodeLocation()));
             }
-            if (LINES_THAT_NEED_LINUX.contains(code.getOwner().getPackageName() + " " + access.getSourceCodeLocation())) {
+            if (LINES_THAT_NEED_LINUX.contains(
+                    code.getOwner().getPackageName() + " " + access.getSourceCodeLocation())) {
                 return Optional.of("needs Linux, and so @EnabledOnOs too " + access.getSourceCodeLocation());
             }
         }
@@ -184,8 +186,10 @@ class TestTiersTest {
         Path sources = Path.of("src", "test", "java");
         Set<String> found = new HashSet<>();
         try (Stream<Path> files = Files.walk(sources)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                String packageName = sources.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                String packageName =
+                        sources.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
                 List<String> lines = Files.readAllLines(file);
                 for (int i = 0; i < lines.size(); i++) {
                     if (NEEDS_LINUX.matcher(lines.get(i)).find()) {

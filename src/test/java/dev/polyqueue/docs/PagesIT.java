@@ -96,7 +96,9 @@ class PagesIT {
             return Stream.of(
                             Stream.of("README.md", "CONTRIBUTING.md", "bench/README.md", "bench/profile.md")
                                     .map(Path::of),
-                            clients.filter(Files::isDirectory).map(client -> client.resolve("README.md")).sorted(),
+                            clients.filter(Files::isDirectory)
+                                    .map(client -> client.resolve("README.md"))
+                                    .sorted(),
                             docs.filter(page -> page.toString().endsWith(".md"))
                                     .filter(page -> !page.startsWith("docs/contract"))
                                     .sorted())

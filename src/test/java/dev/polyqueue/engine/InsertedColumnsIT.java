@@ -59,7 +59,9 @@ class InsertedColumnsIT {
     void everyInsertNamesEveryColumn() throws IOException {
         List<Insert> inserts = new ArrayList<>();
         try (Stream<Path> files = Files.walk(SOURCES)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".java")).sorted().toList()) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".java"))
+                    .sorted()
+                    .toList()) {
                 inserts.addAll(find(file.getFileName().toString(), Files.readString(file)));
             }
         }

@@ -70,7 +70,8 @@ record Route(@Nullable Api api, RawRequest request, boolean takesBody) {
         }
         try (Stream<Path> files = Files.list(Path.of("src/main/resources/static/console"))) {
             return files.filter(file -> !file.toFile().isHidden()) // such as macOS's .DS_Store
-.map(file -> "/console/" + file.getFileName()).toList();
+                    .map(file -> "/console/" + file.getFileName())
+                    .toList();
         }
     }
 

@@ -28,7 +28,8 @@ public final class TestEnvironment implements LauncherSessionListener {
                     + "|(HTTPS?|ALL|NO)_PROXY|.*JAVA_.*OPTIONS|XDG_(CACHE|CONFIG)_HOME|DEBUG|TRACE");
 
     /** In an IDE, these may come from {@code JAVA_TOOL_OPTIONS}. On macOS, Java also adds the system's proxies. */
-    private static final Pattern HIDDEN_PROPERTY = Pattern.compile("(aws\\.|alibabacloud\\.|https?\\.proxy|socksProxy).*");
+    private static final Pattern HIDDEN_PROPERTY =
+            Pattern.compile("(aws\\.|alibabacloud\\.|https?\\.proxy|socksProxy).*");
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
@@ -39,7 +40,9 @@ public final class TestEnvironment implements LauncherSessionListener {
         Path home = Path.of("target", "test-home").toAbsolutePath();
         home.toFile().mkdirs();
 
-        System.getProperties().keySet().removeIf(name -> HIDDEN_PROPERTY.matcher(name.toString()).matches());
+        System.getProperties()
+                .keySet()
+                .removeIf(name -> HIDDEN_PROPERTY.matcher(name.toString()).matches());
         System.setProperty("user.home", home.toString());
         System.setProperty("jdk.httpclient.allowRestrictedHeaders", "host");
         for (Map<String, String> variables : writableEnvironment()) {
