@@ -52,10 +52,8 @@
     <excludedGroups>slow</excludedGroups>
     <test.full-size>false</test.full-size>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- Tests get their own home directory. These variables must be hidden before a JVM or a browser starts, and the
-         class TestEnvironment hides the rest -->
-    <test.home>${project.build.directory}/test-home</test.home>
-    <test.hidden>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,XDG_CACHE_HOME,XDG_CONFIG_HOME,http_proxy,https_proxy,all_proxy,HTTP_PROXY,HTTPS_PROXY,ALL_PROXY</test.hidden>
+    <!-- these variables must be hidden before a JVM starts; the class TestEnvironment hides the rest -->
+    <test.hidden>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hidden>
     <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler. Spring Boot's metrics
          keep soft references to stopped servers, which would fill the heap -->
     <argLine>
