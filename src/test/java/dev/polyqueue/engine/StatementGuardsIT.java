@@ -1,19 +1,5 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.message.Attributes;
-import dev.polyqueue.engine.bulk.BulkAction;
-import dev.polyqueue.engine.bulk.BulkResult;
-import dev.polyqueue.engine.bulk.BulkTaskService;
-import dev.polyqueue.engine.message.Channel;
-import java.time.Duration;
-import dev.polyqueue.engine.message.search.MessagePosition;
-import dev.polyqueue.engine.message.NewMessage;
-import dev.polyqueue.testing.PlainQueue;
-import dev.polyqueue.engine.queue.Queue;
-import dev.polyqueue.engine.message.ReceiptRule;
-import dev.polyqueue.engine.message.Receive;
-import dev.polyqueue.engine.message.Settled;
-import dev.polyqueue.testing.TestServer;
 import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
@@ -21,7 +7,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.QueueVariant.Route;
+import dev.polyqueue.engine.bulk.BulkAction;
+import dev.polyqueue.engine.bulk.BulkResult;
+import dev.polyqueue.engine.bulk.BulkTaskService;
+import dev.polyqueue.engine.message.Attributes;
+import dev.polyqueue.engine.message.Channel;
+import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.ReceiptRule;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.testing.PlainQueue;
+import dev.polyqueue.testing.TestServer;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,8 @@ class StatementGuardsIT {
     void aReceiveFromAChannelLeavesOneThatSharesItsBucket() {
         Queue queue = withBothChannels();
 
-        Receive receive = new Receive(queue, queue.primary(), SECOND, 10, Receive.ANY_SIZE, 30_000, 0, () -> true, null);
+        Receive receive =
+                new Receive(queue, queue.primary(), SECOND, 10, Receive.ANY_SIZE, 30_000, 0, () -> true, null);
 
         assertThat(bodies(get(engine.messages.receive(receive)))).containsExactly("second");
     }
@@ -70,9 +71,7 @@ class StatementGuardsIT {
         QueueVariant.MNS.send(engine, source, "purged");
         engine.receive(source, 1);
         // Only the first half of a purge, so that the server still knows the old consumer group
-        server.database()
-                .jdbc()
-                .update("DELETE FROM active_consumer_group WHERE queue_id = ?", source.id());
+        server.database().jdbc().update("DELETE FROM active_consumer_group WHERE queue_id = ?", source.id());
         engine.clock.advance(Duration.ofMinutes(1));
 
         assertThat(get(engine.messages.moveDueDeadLetters(source))).isZero();

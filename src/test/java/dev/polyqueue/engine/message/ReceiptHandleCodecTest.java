@@ -20,7 +20,9 @@ class ReceiptHandleCodecTest {
             byte[] changed = HexFormat.of().parseHex(handle);
             changed[i] ^= 1;
 
-            assertThat(codec.decodeHex(HexFormat.of().formatHex(changed))).as("byte %d", i).isEmpty();
+            assertThat(codec.decodeHex(HexFormat.of().formatHex(changed)))
+                    .as("byte %d", i)
+                    .isEmpty();
         }
     }
 

@@ -12,7 +12,8 @@ class RightsTest {
 
     /** A name in another case belongs to another queue. */
     @ParameterizedTest
-    @CsvSource({"orders, true", "team-a, true", "Orders, false", "TEAM-a, false", "orders-2, false", "my-team-a, false"})
+    @CsvSource({"orders, true", "team-a, true", "Orders, false", "TEAM-a, false", "orders-2, false", "my-team-a, false"
+    })
     void aPatternMustMatchAQueuesWholeNameInTheSameCase(String queue, boolean allowed) {
         assertThat(rights.allowsQueue(queue)).isEqualTo(allowed);
     }

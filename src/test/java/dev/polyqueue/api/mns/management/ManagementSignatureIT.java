@@ -1,13 +1,13 @@
 package dev.polyqueue.api.mns.management;
 
-import dev.polyqueue.testing.Contract;
-import java.time.Duration;
-import dev.polyqueue.testing.Contract.Evidence;
-import java.time.Instant;
-import dev.polyqueue.api.mns.conformance.RawMns;
-import dev.polyqueue.testing.SharedServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.polyqueue.api.mns.conformance.RawMns;
+import dev.polyqueue.testing.Contract;
+import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.SharedServer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
