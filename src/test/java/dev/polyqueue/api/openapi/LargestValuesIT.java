@@ -8,6 +8,7 @@ import dev.polyqueue.api.aws.AwsAction;
 import dev.polyqueue.api.aws.AwsActionHandlerMapping;
 import dev.polyqueue.api.aws.protocol.Member;
 import dev.polyqueue.api.openapi.RequestTemplate.Slot;
+import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.SharedServer;
@@ -45,10 +46,10 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * Puts the largest value that a request can carry into each text parameter of each action in turn, on a server with 256
- * MB of heap. The other parameters are those of the examples in the OpenAPI documents, and of
- * {@code largest-values.yaml}. Springdoc generates the documents from the controllers, except those of SQS and SNS,
- * which are compared with them here.
+ * Puts an oversized value into each text parameter of each action in turn, on a server with 256 MB of heap. Values that
+ * may grow when they are parsed are as large as a request can carry. The other parameters are those of the examples in
+ * the OpenAPI documents, and of {@code largest-values.yaml}. Springdoc generates the documents from the controllers,
+ * except those of SQS and SNS, which are compared with them here.
  */
 @Order(1)
 @Slow
@@ -62,6 +63,12 @@ class LargestValuesIT {
 
     /** MNS returns the receipt handles that it refuses, and its requests can have 1 MiB. */
     private static final int MAX_RESPONSE_CHARS = 2 << 20;
+
+    /** Enough to notice a text that is stored, returned or logged. */
+    private static final int OVERSIZED = MAX_RESPONSE_CHARS * 11 / 10;
+
+    /** For the texts that could fill the heap: documents, and those in {@code largest-values.yaml}. */
+    private static final int LARGEST = ApiRequest.MAX_BODY_BYTES;
 
     /** An oversized parameter that these ignore would take the messages that their examples expect. */
     private static final Set<String> RECEIVES = Set.of("ReceiveMessage", "BatchReceiveMessage", "GetMessages");
@@ -233,9 +240,9 @@ class LargestValuesIT {
                     .collect(Collectors.partitioningBy(slot -> receives
                             || FRAGILE.contains(operation.id())
                             || request.placeOf(slot.name()).equals("header")));
-            postponed.add(() -> tryLargest(byLate.get(true), story::fill));
-            boolean done = tryLargest(byLate.get(false), story::fill);
-            Answer answer = send(request, "", story::fill);
+            postponed.add(() -> tryLargest(byLate.get(true), OVERSIZED, story::fill));
+            boolean done = tryLargest(byLate.get(false), OVERSIZED, story::fill);
+            Answer answer = send(request, "", 0, story::fill);
             if (example.expects(answer.status())) {
                 story.learnFrom(operation, example, answer);
             } else if (!done) {
@@ -245,9 +252,13 @@ class LargestValuesIT {
         if (operation.hasBody() && operation.bodyType().contains("json")) {
             RequestTemplate request = RequestTemplate.of(api, operation, null);
             postponed.add(() -> tryLargest(
-                    "a body of many values", request.withBody("{\"a\":[" + FILLER + "{}]}"), "{},", story::fill));
+                    "a body of many values",
+                    request.withBody("{\"a\":[" + FILLER + "{}]}"),
+                    "{},",
+                    LARGEST,
+                    story::fill));
             if (operation.bodyType().endsWith("ndjson")) {
-                tryLargest("many lines", request.withBody(FILLER), "{}\n", story::fill);
+                tryLargest("many lines", request.withBody(FILLER), "{}\n", LARGEST, story::fill);
             }
         }
     }
@@ -279,11 +290,11 @@ class LargestValuesIT {
         List<Slot> slots = request.slots().stream()
                 .filter(slot -> slot.value().endsWith(MARK))
                 .toList();
-        tryLargest(slots, fill);
+        tryLargest(slots, LARGEST, fill);
         // one character outside Latin-1 doubles the memory of a string, and a URL is split at its slashes
         Slot first = slots.get(0);
-        tryLargest(first.name() + " in UTF-16", first.with().apply(first.value() + "€" + FILLER), "a/", fill);
-        Answer answer = send(request, "", fill);
+        tryLargest(first.name() + " in UTF-16", first.with().apply(first.value() + "€" + FILLER), "a/", LARGEST, fill);
+        Answer answer = send(request, "", 0, fill);
         if (answer.status() >= 300) {
             failures.add("%s %s %s is not valid: %s"
                     .formatted(request.operation(), request.parameters(), request.body(), answer));
@@ -291,24 +302,27 @@ class LargestValuesIT {
     }
 
     /** Returns whether the server has accepted one of the requests, which it may if it ignores the text. */
-    private boolean tryLargest(List<Slot> slots, UnaryOperator<String> fill) {
+    private boolean tryLargest(List<Slot> slots, int bytes, UnaryOperator<String> fill) {
         boolean accepted = false;
         for (Slot slot : slots) {
-            accepted |= tryLargest(slot.name(), slot.with().apply(slot.value() + FILLER), "x", fill);
+            accepted |= tryLargest(slot.name(), slot.with().apply(slot.value() + FILLER), "x", bytes, fill);
             if (slot.value().contains("{")) { // a document in JSON or YAML
                 String name = slot.name() + " " + slot.value();
-                accepted |= tryLargest(name + " with spaces", slot.with().apply(slot.value() + FILLER), " ", fill);
-                accepted |= tryLargest(name + " as a list", slot.with().apply("[" + FILLER + "{}]"), "{},", fill);
+                accepted |=
+                        tryLargest(name + " with spaces", slot.with().apply(slot.value() + FILLER), " ", LARGEST, fill);
+                accepted |=
+                        tryLargest(name + " as a list", slot.with().apply("[" + FILLER + "{}]"), "{},", LARGEST, fill);
             }
         }
         return accepted;
     }
 
-    private boolean tryLargest(String name, RequestTemplate request, String unit, UnaryOperator<String> fill) {
+    private boolean tryLargest(
+            String name, RequestTemplate request, String unit, int bytes, UnaryOperator<String> fill) {
         String what = request.operation() + " with " + name;
         Answer answer;
         try {
-            answer = send(request, unit, fill);
+            answer = send(request, unit, bytes, fill);
         } catch (UncheckedIOException noAnswer) {
             throw new AssertionError(what + " got no answer after " + failures + "\n" + server.output(), noAnswer);
         }
@@ -382,8 +396,8 @@ class LargestValuesIT {
     /**
      * Repeats a throttled request: the memory of the previous one is released only after its response has been sent.
      */
-    private static Answer send(RequestTemplate request, String unit, UnaryOperator<String> fill) {
-        HttpRequest built = request.build(server.url(), unit, fill);
+    private static Answer send(RequestTemplate request, String unit, int bytes, UnaryOperator<String> fill) {
+        HttpRequest built = request.build(server.url(), unit, bytes, fill);
         return await().atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)

@@ -160,12 +160,13 @@ record RequestTemplate(
     }
 
     /**
-     * The request, with a unit repeated in place of the {@link #FILLER} until the head or the body is full.
+     * The request, with a unit repeated in place of the {@link #FILLER} until the head or the body has its size.
      *
      * @param unit needs no escaping where it stands
+     * @param bodyBytes the size of the body, unless the API allows less
      * @param fill replaces the placeholders of the examples
      */
-    HttpRequest build(String server, String unit, UnaryOperator<String> fill) {
+    HttpRequest build(String server, String unit, int bodyBytes, UnaryOperator<String> fill) {
         boolean asForm = (api == ApiDocument.SNS || api == ApiDocument.MNS_MANAGEMENT)
                 && operation.plainPath().equals("/");
         int headRoom = MAX_HEAD_BYTES - fill.apply(parameters.toString()).length() * 3;
@@ -188,7 +189,7 @@ record RequestTemplate(
         request.uri(URI.create(server + inHead.apply(asForm || query.length() == 0 ? path : path + "?" + query)));
         if (asForm) {
             return request.header("Content-Type", FORM)
-                    .POST(filled(query.toString(), unit))
+                    .POST(filled(query.toString(), unit, bodyBytes))
                     .build();
         }
         String method = operation.method().toUpperCase(Locale.ROOT);
@@ -196,7 +197,9 @@ record RequestTemplate(
             return request.method(method, BodyPublishers.noBody()).build();
         }
         return request.header("Content-Type", operation.bodyType())
-                .method(method, filled(fill.apply(body.isString() ? body.stringValue() : body.toString()), unit))
+                .method(
+                        method,
+                        filled(fill.apply(body.isString() ? body.stringValue() : body.toString()), unit, bodyBytes))
                 .build();
     }
 
@@ -209,12 +212,12 @@ record RequestTemplate(
                 .orElse("query");
     }
 
-    private HttpRequest.BodyPublisher filled(String text, String unit) {
+    private HttpRequest.BodyPublisher filled(String text, String unit, int bodyBytes) {
         String[] parts = text.split(FILLER, -1);
         if (parts.length == 1) {
             return BodyPublishers.ofString(text);
         }
-        int room = maxBodyBytes() - text.getBytes(UTF_8).length;
+        int room = Math.min(bodyBytes, maxBodyBytes()) - text.getBytes(UTF_8).length;
         byte[] filler = FILLERS.computeIfAbsent(
                 unit,
                 any -> unit.repeat(ApiRequest.MAX_BODY_BYTES / unit.length()).getBytes(UTF_8));
