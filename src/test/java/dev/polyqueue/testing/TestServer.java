@@ -1,14 +1,18 @@
 package dev.polyqueue.testing;
 
 import dev.polyqueue.PolyqueueApplication;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.ApplicationContextFactory;
 import org.springframework.boot.SpringApplication;
@@ -19,6 +23,8 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.io.Resource;
+import org.springframework.core.type.classreading.MetadataReader;
 
 /**
  * The complete server within the test's process, on a free port and with its own database.
@@ -30,7 +36,9 @@ public final class TestServer implements AutoCloseable {
     private static final ReentrantLock LOGGING = new ReentrantLock();
 
     private final TestDatabase database;
-    private final ConfigurableApplicationContext context;
+
+    /** Null once closed: static fields of finished test classes would otherwise keep every server in the heap. */
+    private volatile @Nullable ConfigurableApplicationContext context;
 
     private TestServer(TestDatabase database, Consumer<SpringApplication> more, String... properties) {
         ServerStarts.record(TestServer.class);
@@ -118,22 +126,22 @@ public final class TestServer implements AutoCloseable {
     }
 
     public WebServer webServer() {
-        return ((WebServerApplicationContext) context).getWebServer();
+        return ((WebServerApplicationContext) context()).getWebServer();
     }
 
     /** Returns a bean of the running server. */
     public <T> T bean(Class<T> type) {
-        return context.getBean(type);
+        return context().getBean(type);
     }
 
     /** Returns all beans of a type. */
     public <T> List<T> beans(Class<T> type) {
-        return List.copyOf(context.getBeansOfType(type).values());
+        return List.copyOf(context().getBeansOfType(type).values());
     }
 
     /** Returns the bean of that name. */
     public <T> T bean(String name, Class<T> type) {
-        return context.getBean(name, type);
+        return context().getBean(name, type);
     }
 
     /** The server's database. */
@@ -143,17 +151,51 @@ public final class TestServer implements AutoCloseable {
 
     @Override
     public void close() {
-        context.close();
+        ConfigurableApplicationContext running = context;
+        if (running != null) {
+            running.close();
+            context = null;
+        }
+    }
+
+    private ConfigurableApplicationContext context() {
+        return Objects.requireNonNull(context, "The server has been closed");
     }
 
     /** Keeps what Spring has found out about classes and annotations, which makes the next start faster. */
     private static final class CacheKeepingContext extends AnnotationConfigServletWebServerApplicationContext {
+
+        private static final Map<String, Resource[]> CLASS_FILES = new ConcurrentHashMap<>();
+
+        /** Ignores {@code clear}, which Spring calls at the end of each start. */
+        private static final Map<Resource, Object> PARSED_CLASSES = new ConcurrentHashMap<>() {
+            @Override
+            public void clear() {}
+        };
+
         @Override
         protected void resetCommonCaches() {}
+
+        @Override
+        public Resource[] getResources(String pattern) throws IOException {
+            if (!pattern.endsWith(".class")) {
+                return super.getResources(pattern);
+            }
+            if (!CLASS_FILES.containsKey(pattern)) {
+                CLASS_FILES.put(pattern, super.getResources(pattern));
+            }
+            return CLASS_FILES.get(pattern).clone();
+        }
+
+        @Override
+        @SuppressWarnings("unchecked")
+        public <T> Map<Resource, T> getResourceCache(Class<T> type) {
+            return type == MetadataReader.class ? (Map<Resource, T>) PARSED_CLASSES : super.getResourceCache(type);
+        }
     }
 
     /** All beans of the server. */
     public BeanFactory beans() {
-        return context;
+        return context();
     }
 }
