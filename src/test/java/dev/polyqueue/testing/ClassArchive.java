@@ -23,10 +23,12 @@ final class ClassArchive {
 
     /** The options of a JVM that uses the archive, or else writes its list of classes to the given file. */
     static synchronized List<String> options(Path list) {
-        if (complete) {
-            return List.of("-XX:SharedArchiveFile=" + ARCHIVE);
-        }
-        return begun ? List.of() : List.of("-XX:DumpLoadedClassList=" + list);
+        return begun ? optionsIfComplete() : List.of("-XX:DumpLoadedClassList=" + list);
+    }
+
+    /** The options of a JVM that uses the archive, or none. */
+    static List<String> optionsIfComplete() {
+        return complete ? List.of("-XX:SharedArchiveFile=" + ARCHIVE.toAbsolutePath()) : List.of();
     }
 
     /**

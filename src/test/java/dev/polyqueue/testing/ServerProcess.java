@@ -127,7 +127,9 @@ public final class ServerProcess implements AutoCloseable {
 
     /** The command that starts a server, for tests that need its streams. */
     public static List<String> command() {
-        return command(program());
+        List<String> program = program();
+        List<String> options = program.contains("-jar") ? List.of() : ClassArchive.optionsIfComplete();
+        return command(Stream.concat(options.stream(), program.stream()).toList());
     }
 
     /** With {@code -Dserver.jar}, that jar. */
@@ -199,7 +201,7 @@ public final class ServerProcess implements AutoCloseable {
     public ServerProcess awaitReady(int healthPort) {
         await("readiness of the server, see " + output)
                 .atMost(MAX_START)
-                .pollInterval(Duration.ofMillis(50))
+                .pollInterval(Duration.ofMillis(250))
                 .failFast("the server has ended, see " + output, () -> !process.isAlive())
                 .until(() -> ready(healthPort));
         ClassArchive.create(classList(port), command(List.of()), libraries());
