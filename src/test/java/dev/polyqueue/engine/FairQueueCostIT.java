@@ -12,8 +12,12 @@ import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
+import dev.polyqueue.testing.ServerPair;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
+import dev.polyqueue.testing.UsesServerPair;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -93,11 +97,11 @@ class FairQueueCostIT {
 
     @Test
     @Slow
+    @UsesExclusiveServer
     void anOldSnapshotDoesNotMakeClaimsReadDeletedMessages() throws SQLException {
-        try (TestServer own = TestServer.start();
-                Connection snapshot = own.database().connect();
+        server = SharedServer.EXCLUSIVE.get();
+        try (Connection snapshot = server.database().connect();
                 Statement statement = snapshot.createStatement()) {
-            server = own;
             newQueue();
             snapshot.setAutoCommit(false);
             snapshot.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
@@ -105,7 +109,11 @@ class FairQueueCostIT {
             generate(200, RECEIVED, NOISY, HOUR, 0);
             generate(1_000, NEW, NOISY, -2 * HOUR, 0);
             generate(100_000, NEW, DISTINCT, -HOUR, HOUR - MINUTE);
-            own.database().jdbc().update("DELETE FROM delivery WHERE message_group_hash <> " + NOISY);
+            server.database()
+                    .jdbc()
+                    .update(
+                            "DELETE FROM delivery WHERE consumer_group_id = ? AND message_group_hash <> " + NOISY,
+                            queue.primary().id());
 
             // Now and then, a claim starts at the beginning.
             long least = Long.MAX_VALUE;
@@ -121,19 +129,18 @@ class FairQueueCostIT {
 
     @Test
     @Slow
+    @UsesServerPair
     void aGroupIsNoisyOnAllServers() {
-        try (TestServer first = TestServer.start();
-                TestServer second = TestServer.on(first.database())) {
-            server = first;
-            newQueue();
-            generate(1_000, NEW, NOISY, -HOUR, 0);
-            new EngineFixture(second).receive(queue, 1);
-            new EngineFixture(first).receive(queue, 200);
-            send("quiet");
+        TestServer second = ServerPair.second();
+        server = ServerPair.first();
+        newQueue();
+        generate(1_000, NEW, NOISY, -HOUR, 0);
+        new EngineFixture(second).receive(queue, 1);
+        new EngineFixture(server).receive(queue, 200);
+        send("quiet");
 
-            assertThat(EngineFixture.bodies(new EngineFixture(second).receive(queue, 1)))
-                    .containsExactly("quiet");
-        }
+        assertThat(EngineFixture.bodies(new EngineFixture(second).receive(queue, 1)))
+                .containsExactly("quiet");
     }
 
     private void behindABacklog(int backlog, int groups) {

@@ -20,10 +20,12 @@ import dev.polyqueue.engine.redrive.MoveTask.Failure;
 import dev.polyqueue.engine.redrive.MoveTask.Status;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.testing.PlainQueue;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,13 +37,14 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /** Moving messages out of a dead-letter queue (SQS contract 5.8). */
 @Slow
+@UsesExclusiveServer
 class MoveTaskIT {
 
     private static TestServer server;
@@ -49,15 +52,10 @@ class MoveTaskIT {
     private static MoveTaskService tasks;
 
     @BeforeAll
-    static void start() {
-        server = TestServer.start();
+    static void connect() {
+        server = SharedServer.EXCLUSIVE.get();
         engine = new EngineFixture(server);
         tasks = server.bean(MoveTaskService.class);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test
@@ -229,19 +227,21 @@ class MoveTaskIT {
 
     @Test
     void aMoveTaskLosesNothingIfAnotherNodeHasPurgedItsDestination() {
-        for (QueueKind kind : QueueKind.values()) {
-            Queue source = engine.create(Provider.AWS, kind, UnaryOperator.identity());
-            Queue target = engine.create(Provider.AWS, kind, UnaryOperator.identity());
-            send(source, "a", "b");
-            try (TestServer other = TestServer.on(server.database())) {
+        try (TestServer other = TestServer.on(server.database())) {
+            // The task must run on the server whose view of the destination is out of date
+            other.bean(ThreadPoolTaskScheduler.class).stop();
+            for (QueueKind kind : QueueKind.values()) {
+                Queue source = engine.create(Provider.AWS, kind, UnaryOperator.identity());
+                Queue target = engine.create(Provider.AWS, kind, UnaryOperator.identity());
+                send(source, "a", "b");
                 other.bean(QueueService.class).purge(target.key());
+
+                MoveTask done = ended(tasks.start(source, target, null, 2).orElseThrow());
+
+                assertThat(done).returns(Status.COMPLETED, MoveTask::status).returns(2L, MoveTask::moved);
+                Queue purged = engine.queues.find(target.key()).orElseThrow();
+                assertThat(bodies(engine.receive(purged, 10))).containsExactly("a", "b");
             }
-
-            MoveTask done = ended(tasks.start(source, target, null, 2).orElseThrow());
-
-            assertThat(done).returns(Status.COMPLETED, MoveTask::status).returns(2L, MoveTask::moved);
-            Queue purged = engine.queues.find(target.key()).orElseThrow();
-            assertThat(bodies(engine.receive(purged, 10))).containsExactly("a", "b");
         }
     }
 

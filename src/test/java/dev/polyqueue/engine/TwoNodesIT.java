@@ -27,10 +27,10 @@ import dev.polyqueue.engine.queue.Queue.QueueDraft;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
+import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestDatabase;
-import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesServerPair;
 import jakarta.persistence.EntityManagerFactory;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +51,7 @@ import software.amazon.awssdk.services.sns.model.Subscription;
 
 /** Two nodes on one database: what one does, the other sees. */
 @Slow
+@UsesServerPair
 class TwoNodesIT {
 
     private static final int ROUNDS = 10;
@@ -65,10 +66,9 @@ class TwoNodesIT {
 
     @BeforeAll
     static void start() {
-        TestDatabase database = TestPostgres.newDatabase();
-        serverA = TestServer.on(database);
-        serverB = TestServer.on(database);
-        silentServer = TestServer.on(database, "polyqueue.cluster.notifications=false");
+        serverA = ServerPair.first();
+        serverB = ServerPair.second();
+        silentServer = TestServer.on(serverA.database(), "polyqueue.cluster.notifications=false");
         a = new EngineFixture(serverA);
         b = new EngineFixture(serverB);
         silent = new EngineFixture(silentServer);
@@ -76,8 +76,7 @@ class TwoNodesIT {
 
     @AfterAll
     static void stop() {
-        serverA.close();
-        serverB.close();
+
         silentServer.close();
     }
 

@@ -16,10 +16,12 @@ import com.oracle.bmc.queue.requests.ListQueuesRequest;
 import com.oracle.bmc.queue.requests.UpdateQueueRequest;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Clients;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -150,10 +152,12 @@ class DeclaredQueuesIT {
     }
 
     @Test
+    @UsesExclusiveServer
     void startupChangesOnlySettingsThatDifferFromTheQueueFile(CapturedOutput output) throws Exception {
         Path first = QueueFileFixture.file(folder, "first.yaml", DocumentedExamples.yaml());
-        try (TestServer server = start(first);
-                SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        QueueFileFixture.apply(server, first);
+        try (SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
                 QueueAdminClient admin = Clients.admin(server.url())) {
             String orders = server.url() + "/000000000000/orders";
             sqs.setQueueAttributes(queue -> queue.queueUrl(orders)
@@ -181,8 +185,8 @@ class DeclaredQueuesIT {
                         .replace("localhost:9000", "localhost:9001")
                         .replace("FilterTag: urgent", "FilterTag: calm")
                         .replace("localhost:8080", "localhost:9090"));
-        try (TestServer server = start(second);
-                SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
+        QueueFileFixture.apply(server, second);
+        try (SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
                 QueueAdminClient admin = Clients.admin(server.url())) {
             String orders = server.url() + "/000000000000/orders";
             assertThat(SdkClients.attributes(sqs, orders))
@@ -229,24 +233,23 @@ class DeclaredQueuesIT {
         try (TestServer server = start(made);
                 SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1")) {
             assertThat(sqs.listQueues().queueUrls()).containsExactly(server.url() + "/000000000000/elsewhere");
-        }
-        try (TestServer server = start(file);
-                SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1")) {
+
+            QueueFileFixture.apply(server, file);
             assertThat(sqs.listQueues().queueUrls()).hasSize(3);
         }
     }
 
     @Test
+    @UsesExclusiveServer
     void anExistingOciQueueIsUsedForTheDeclaredOneOfTheSameName() {
         Path file = QueueFileFixture.file(
                 folder, "q.yaml", "oci: {compartmentId: shop, queues: [{displayName: billing, timeoutInSeconds: 3}]}");
-        String byHand;
-        try (TestServer server = TestServer.on(database);
-                QueueAdminClient admin = Clients.admin(server.url())) {
-            byHand = SdkClients.createOciQueue(admin, "billing", "shop");
-        }
-        try (TestServer server = start(file);
-                QueueAdminClient admin = Clients.admin(server.url())) {
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        try (QueueAdminClient admin = Clients.admin(server.url())) {
+            String byHand = SdkClients.createOciQueue(admin, "billing", "shop");
+
+            QueueFileFixture.apply(server, file);
+
             assertThat(billing(admin).getId()).isEqualTo(byHand);
             assertThat(billing(admin).getTimeoutInSeconds()).isEqualTo(3);
         }

@@ -3,10 +3,14 @@ package dev.polyqueue.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.polyqueue.testing.ServerPair;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
+import dev.polyqueue.testing.UsesServerPair;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +44,12 @@ class ForwardingStartIT {
         return TestServer.on(database, "polyqueue.queues=" + file);
     }
 
-    private TestServer start(String queues) {
-        return start(QueueFileFixture.file(folder, "q.yaml", "sqs: {queues: [" + queues + "]}"));
+    private Path file(String queues) {
+        return QueueFileFixture.file(folder, "q.yaml", "sqs: {queues: [" + queues + "]}");
+    }
+
+    private void apply(TestServer server, String queues) {
+        QueueFileFixture.apply(server, file(queues));
     }
 
     private static SqsClient client(TestServer server) {
@@ -121,28 +129,28 @@ class ForwardingStartIT {
 
     @Test
     void startupLogsThatNoQueueBelongsToTheAccount(CapturedOutput output) {
-        start("{name: a, account: '123456789012'}").close();
+        start(file("{name: a, account: '123456789012'}")).close();
         assertThat(output).contains("There are no SQS queues in the account 000000000000,");
     }
 
     @Test
+    @UsesServerPair
     void copyToAndMoveToChangeOnlyIfTheQueueFileNamesThem(CapturedOutput output) {
-        try (TestServer server = start("{name: a}, {name: b}, {name: c}");
-                SqsClient sqs = client(server)) {
+        TestServer server = ServerPair.first();
+        apply(server, "{name: a}, {name: b}, {name: c}");
+        try (SqsClient sqs = client(server)) {
             send(sqs, "a", "one");
             assertThat(bodies(sqs, "a")).containsExactly("one");
-            try (TestServer other = start("{name: a, copyTo: b, moveTo: c}")) {
-                send(sqs, "a", "two"); // at once, on the server that was there before
-                assertThat(bodies(sqs, "b")).containsExactly("two");
-                assertThat(bodies(sqs, "c")).containsExactly("two");
-                assertThat(other.port()).isNotEqualTo(server.port());
-            }
+            apply(ServerPair.second(), "{name: a, copyTo: b, moveTo: c}");
+            send(sqs, "a", "two"); // at once, on the server that has not applied the file
+            assertThat(bodies(sqs, "b")).containsExactly("two");
+            assertThat(bodies(sqs, "c")).containsExactly("two");
+
             String a = server.url() + "/000000000000/a";
             sqs.setQueueAttributes(
                     queue -> queue.queueUrl(a).attributes(Map.of(QueueAttributeName.VISIBILITY_TIMEOUT, "7")));
-        }
-        try (TestServer server = start("{name: a, moveTo: ''}");
-                SqsClient sqs = client(server)) {
+
+            apply(server, "{name: a, moveTo: ''}");
             send(sqs, "a", "three");
             assertThat(bodies(sqs, "a")).containsExactly("three");
             assertThat(SdkClients.attributes(sqs, server.url() + "/000000000000/a"))
@@ -156,9 +164,11 @@ class ForwardingStartIT {
     }
 
     @Test
+    @UsesExclusiveServer
     void messagesStayInTheirQueueWhileCopyToAndMoveToQueuesAreMissing(CapturedOutput output) {
-        try (TestServer server = start("{name: left, copyTo: gone, moveTo: gone-too}, {name: gone}, {name: gone-too}");
-                SqsClient sqs = client(server)) {
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        apply(server, "{name: left, copyTo: gone, moveTo: gone-too}, {name: gone}, {name: gone-too}");
+        try (SqsClient sqs = client(server)) {
             for (String name : List.of("gone", "gone-too")) {
                 sqs.deleteQueue(queue -> queue.queueUrl(server.url() + "/000000000000/" + name));
             }
@@ -182,14 +192,15 @@ class ForwardingStartIT {
     }
 
     @Test
+    @UsesExclusiveServer
     void copyToAndMoveToAreCheckedAgainstExistingQueues() {
-        assertThatThrownBy(() ->
-                        start("{name: a, copyTo: b}, {name: c, moveTo: d}").close())
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        assertThatThrownBy(() -> apply(server, "{name: a, copyTo: b}, {name: c, moveTo: d}"))
                 .hasStackTraceContaining("q.yaml:1:34: the copyTo queue b does not exist in this account and region")
                 .hasStackTraceContaining("the moveTo queue d does not exist");
-        start("{name: a, copyTo: b}, {name: b}").close();
-        assertThatThrownBy(() -> start("{name: b, moveTo: a}").close())
+        apply(server, "{name: a, copyTo: b}, {name: b}");
+        assertThatThrownBy(() -> apply(server, "{name: b, moveTo: a}"))
                 .hasStackTraceContaining("q.yaml:1:34: copyTo and moveTo form a cycle: b -> a -> b");
-        start("{name: a, copyTo: ''}, {name: b, moveTo: a}").close();
+        apply(server, "{name: a, copyTo: ''}, {name: b, moveTo: a}");
     }
 }

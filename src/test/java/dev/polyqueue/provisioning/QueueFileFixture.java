@@ -10,6 +10,7 @@ import dev.polyqueue.api.aws.sqs.provisioning.SqsSection;
 import dev.polyqueue.api.mns.provisioning.MnsSection;
 import dev.polyqueue.api.oci.provisioning.OciSection;
 import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 
-/** Reads queue files as the server does when it starts, but without a server. */
+/** Reads queue files as the server does when it starts, but without starting one. */
 final class QueueFileFixture {
 
     private QueueFileFixture() {}
@@ -68,6 +69,13 @@ final class QueueFileFixture {
                 .asString()
                 .startsWith("q.yaml:1:" + (marked.indexOf('^') + 1) + ": ")
                 .contains(text);
+    }
+
+    /** Applies a file to a running server, with the same checks and log lines as a start. */
+    static void apply(TestServer server, Path file) {
+        DeclaredQueues queues = server.bean(DeclaredQueues.class);
+        queues.applyLeaseFiles(Path.of(""), file.toString());
+        queues.forgetLeaseFiles();
     }
 
     /** Writes a file into a folder. */

@@ -21,10 +21,10 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
 import dev.polyqueue.provisioning.ApiSection.EngineServices;
+import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestDatabase;
-import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesServerPair;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,18 +40,19 @@ import org.springframework.core.env.StandardEnvironment;
 
 /** Several nodes that start at the same time with the same file. */
 @Slow
+@UsesServerPair
 class StartsTogetherIT {
 
     private static final int NODES = 2;
 
     @Test
     void nodesThatStartTogetherCreateEachQueueOnce() throws Exception {
-        TestDatabase database = TestPostgres.newDatabase();
+        TestServer one = ServerPair.first();
+        TestServer other = ServerPair.second();
         List<String> made = Collections.synchronizedList(new ArrayList<>());
         CyclicBarrier together = new CyclicBarrier(NODES);
         ExecutorService starts = Executors.newFixedThreadPool(NODES);
-        try (TestServer one = TestServer.on(database);
-                TestServer other = TestServer.on(database)) {
+        try {
             List<Future<Problems>> results = new ArrayList<>();
             for (TestServer node : List.of(one, other)) {
                 results.add(starts.submit(() -> apply(node, together, made)));

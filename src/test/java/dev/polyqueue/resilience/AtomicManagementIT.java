@@ -11,8 +11,10 @@ import com.aliyun.mns.model.SubscriptionMeta;
 import com.aliyun.mns.model.TopicMeta;
 import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.RawOci;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,6 +33,7 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
  * cache.
  */
 @Slow
+@UsesExclusiveServer
 class AtomicManagementIT {
 
     private static final String OCI_QUEUE = """
@@ -41,16 +44,16 @@ class AtomicManagementIT {
     private static RawOci oci;
 
     @BeforeAll
-    static void start() {
-        server = TestServer.start();
+    static void createFunction() {
+        server = SharedServer.EXCLUSIVE.get();
         jdbc = server.database().jdbc();
         oci = new RawOci(server.url());
         jdbc.execute("CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'injected'; END $$");
     }
 
     @AfterAll
-    static void stop() {
-        server.close();
+    static void dropFunction() {
+        jdbc.execute("DROP FUNCTION fail");
     }
 
     @Test

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.mns.conformance.TestTopic;
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The history of the test tools is in causal order, also if a waiting consumer gets a message the moment it arrives.
  */
 @Slow
+@UsesExclusiveServer
 class EventOrderIT {
 
     /** A wrong order would be the outcome of a race, so each case is repeated. */
@@ -27,13 +29,13 @@ class EventOrderIT {
     private static Node node;
 
     @BeforeAll
-    static void start() {
-        node = Node.start(TestPostgres.newDatabase());
+    static void connect() {
+        node = Node.of(SharedServer.EXCLUSIVE.get());
     }
 
     @AfterAll
-    static void stop() {
-        node.close();
+    static void disconnect() {
+        node.closeClients();
     }
 
     @ParameterizedTest

@@ -17,7 +17,11 @@ record Node(TestServer server, SqsClient sqs, Oci oci, Mns mns, AdminClient admi
     };
 
     static Node start(TestDatabase database, String... properties) {
-        TestServer server = TestServer.on(database, properties);
+        return of(TestServer.on(database, properties));
+    }
+
+    /** Call {@link #closeClients} instead of {@link #close} if the server is shared. */
+    static Node of(TestServer server) {
         return new Node(
                 server, Clients.sqs(server.url()), Oci.on(server), Mns.on(server), new AdminClient(server.url()));
     }
@@ -29,10 +33,14 @@ record Node(TestServer server, SqsClient sqs, Oci oci, Mns mns, AdminClient admi
 
     @Override
     public void close() {
+        closeClients();
+        server.close();
+    }
+
+    void closeClients() {
         sqs.close();
         oci.admin().close();
         oci.data().close();
         mns.client().close();
-        server.close();
     }
 }

@@ -3,11 +3,11 @@ package dev.polyqueue.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Http;
-import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -26,7 +26,7 @@ class OutageErrorsIT {
     void actionsThatNeedTheDatabaseFailWithServiceUnavailable() {
         TestDatabase database = TestPostgres.newDatabase();
         try (TcpProxy network = TcpProxy.to(database);
-                ServerProcess server = ServerProcess.start(network.route(database));
+                TestServer server = TestServer.on(network.route(database), "polyqueue.test-tools=false");
                 SqsClient sqs = Clients.sqs(server.url())) {
             String queue = "{\"QueueUrl\":\"" + Clients.createQueue(sqs, "outage") + "\"";
 
@@ -52,7 +52,7 @@ class OutageErrorsIT {
         }
     }
 
-    private CompletableFuture<HttpResponse<String>> call(ServerProcess server, String action, String body) {
+    private CompletableFuture<HttpResponse<String>> call(TestServer server, String action, String body) {
         return Http.sendAsync(Http.request(server.url())
                 .header("Content-Type", "application/x-amz-json-1.0")
                 .header("X-Amz-Target", "AmazonSQS." + action)

@@ -8,6 +8,7 @@ import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,8 +21,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Two servers use a database through PgBouncer in transaction mode, from its first migration on. */
@@ -123,10 +129,12 @@ class PgBouncerIT {
     }
 
     @Test
-    void theLogSaysThatAPoolerWasFound() {
-        try (ServerProcess server = ServerProcess.start(pooled)) {
-            assertThat(server.output()).contains("Detected a connection pooler in transaction mode");
-        }
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
+    void theLogSaysThatAPoolerWasFound(CapturedOutput log) {
+        TestServer.on(pooled).close();
+
+        assertThat(log).contains("Detected a connection pooler in transaction mode");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,7 @@ class RollingUpgradeIT {
             String queueUrl = Clients.createQueue(first, "rolling-upgrade");
             ContinuousLoad load = ContinuousLoad.start(first, queueUrl, ledger);
             awaitDeletions(ledger);
-            try (ServerProcess after = ServerProcess.start(database);
+            try (TestServer after = TestServer.on(database, "polyqueue.test-tools=false");
                     SqsClient second = Clients.sqs(after.url())) {
                 try (ContinuousLoad moved = ContinuousLoad.start(second, queueUrl, ledger)) {
                     awaitDeletions(ledger);

@@ -3,12 +3,11 @@ package dev.polyqueue.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestDatabase;
-import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesServerPair;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -19,14 +18,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @Slow
+@UsesServerPair
 class ServerBrowserIT {
 
     @Test
     void theServerShowsWhoElseUsesItsDatabase() throws SQLException {
-        TestDatabase database = TestPostgres.newDatabase();
-        try (TestServer server = TestServer.on(database);
-                TestServer other = TestServer.on(database);
-                Connection backup = DriverManager.getConnection(database.url(), database.user(), database.password());
+        TestServer server = ServerPair.first();
+        try (Connection backup = server.database().connect();
                 Statement statement = backup.createStatement();
                 ConsolePages pages = new ConsolePages(server)) {
             ConsoleClient client = new ConsoleClient(server);
@@ -45,7 +43,7 @@ class ServerBrowserIT {
             pages.see(By.xpath("//td[.='Servers on this database']/following-sibling::td[.='2']"));
             pages.see(By.xpath("//td[starts-with(., 'write') and contains(., 'Send')]"));
             pages.picture("server");
-            assertThat(other.url()).isNotEqualTo(server.url());
+            assertThat(ServerPair.second().url()).isNotEqualTo(server.url());
         }
     }
 }

@@ -13,9 +13,10 @@ import com.oracle.bmc.queue.requests.UpdateMessageRequest;
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.resilience.Breakpoint;
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -98,29 +99,32 @@ class ReturnToRealTimeIT {
     /** On a server of its own, because it halts all writes. */
     @Test
     @Slow
+    @UsesExclusiveServer
     void neitherAFailureNorASendAtTheSameMomentHidesAMessage() throws SQLException {
-        try (TestServer server = TestServer.on(TestPostgres.newDatabase())) {
-            TestAccount account = TestAccount.on(server);
-            String queue = account.createQueue("orders");
-            account.post("clock/advance", TOMORROW);
-            account.send(queue, "before the failure");
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        TestAccount account = TestAccount.on(server);
+        String queue = account.createQueue("orders");
+        account.post("clock/advance", TOMORROW);
+        account.send(queue, "before the failure");
 
-            server.database().jdbc().execute("ALTER TABLE account_clock RENAME TO broken");
+        server.database().jdbc().execute("ALTER TABLE account_clock RENAME TO broken");
+        try {
             assertThat(account.request("DELETE", "clock", "").status()).isGreaterThanOrEqualTo(500);
+        } finally {
             server.database().jdbc().execute("ALTER TABLE broken RENAME TO account_clock");
-            assertThat(account.receive(queue)).hasSize(1).allSatisfy(message -> account.delete(queue, message));
-
-            CompletableFuture<Reply> returned;
-            try (Breakpoint sending = new Breakpoint(server.database(), "INSERT ON delivery")) {
-                Background.run(() -> account.send(queue, "at the same moment"));
-                sending.awaitHit();
-                returned = account.begin("DELETE", "clock", "");
-                await().until(() -> account.get("clock").at("/offset").stringValue(), "PT0S"::equals);
-                await().during(Duration.ofMillis(300)).until(() -> !returned.isDone());
-            }
-            assertThat(returned.join().status()).isEqualTo(200);
-            assertThat(account.receive(queue)).extracting(Message::body).containsExactly("at the same moment");
         }
+        assertThat(account.receive(queue)).hasSize(1).allSatisfy(message -> account.delete(queue, message));
+
+        CompletableFuture<Reply> returned;
+        try (Breakpoint sending = new Breakpoint(server.database(), "INSERT ON delivery")) {
+            Background.run(() -> account.send(queue, "at the same moment"));
+            sending.awaitHit();
+            returned = account.begin("DELETE", "clock", "");
+            await().until(() -> account.get("clock").at("/offset").stringValue(), "PT0S"::equals);
+            await().during(Duration.ofMillis(300)).until(() -> !returned.isDone());
+        }
+        assertThat(returned.join().status()).isEqualTo(200);
+        assertThat(account.receive(queue)).extracting(Message::body).containsExactly("at the same moment");
     }
 
     @Test

@@ -7,16 +7,14 @@ import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.Slow;
-import dev.polyqueue.testing.TestDatabase;
-import dev.polyqueue.testing.TestPostgres;
-import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesServerPair;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -25,26 +23,16 @@ import org.junit.jupiter.api.Test;
         value = {"2.4", "5.3"},
         evidence = Evidence.ASSUMED)
 @Slow
+@UsesServerPair
 class TwoNodesControlIT {
 
-    private static TestServer first;
-    private static TestServer second;
     private static RawOci here;
     private static RawOci there;
 
     @BeforeAll
-    static void start() {
-        TestDatabase database = TestPostgres.newDatabase();
-        first = TestServer.on(database);
-        second = TestServer.on(database);
-        here = new RawOci(first.url());
-        there = new RawOci(second.url());
-    }
-
-    @AfterAll
-    static void stop() {
-        second.close();
-        first.close();
+    static void connect() {
+        here = new RawOci(ServerPair.first().url());
+        there = new RawOci(ServerPair.second().url());
     }
 
     @Test

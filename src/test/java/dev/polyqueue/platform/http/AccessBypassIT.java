@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,10 +64,19 @@ class AccessBypassIT {
 
     private static TestCertificate certificate;
 
+    /** Has a certificate, and no other setting. */
+    private static TestServer unsecured;
+
     @BeforeAll
-    static void createCertificate() throws Exception {
+    static void startWithCertificate() throws Exception {
         certificate = TestCertificate.create(directory, "EC");
         certificate.write(directory.resolve("tls.crt"), directory.resolve("tls.key"));
+        unsecured = start();
+    }
+
+    @AfterAll
+    static void stop() {
+        unsecured.close();
     }
 
     private static TestServer start(String... settings) {
@@ -134,8 +144,7 @@ class AccessBypassIT {
 
     @Test
     void noPathSpellingServesPagesOnOtherSites() throws Exception {
-        try (TestServer server = start();
-                Client client = new Client(server)) {
+        try (Client client = new Client(unsecured)) {
             client.assertRefused(Map.of("Origin", "https://elsewhere.example"), List.of(READS, TEST_TOOLS, CHANGES));
 
             client.assertServed(Map.of(), List.of(READS, TEST_TOOLS));
@@ -147,17 +156,15 @@ class AccessBypassIT {
     void theHealthCheckPathReachesNoApiWithoutTls() throws Exception {
         Map<String, String> sqs =
                 Map.of("Content-Type", "application/x-amz-json-1.0", "X-Amz-Target", "AmazonSQS.ListQueues");
-        try (TestServer server = start()) {
-            for (String request : List.of(
-                    "POST /actuator/health",
-                    "POST /actuator/health/readiness",
-                    "POST /actuator/healthy",
-                    "POST /actuator/health/../..")) {
-                assertThat(http1(SocketFactory.getDefault(), server.port(), request, sqs, "{}")
-                                .isServed())
-                        .as(request)
-                        .isFalse();
-            }
+        for (String request : List.of(
+                "POST /actuator/health",
+                "POST /actuator/health/readiness",
+                "POST /actuator/healthy",
+                "POST /actuator/health/../..")) {
+            assertThat(http1(SocketFactory.getDefault(), unsecured.port(), request, sqs, "{}")
+                            .isServed())
+                    .as(request)
+                    .isFalse();
         }
     }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesExclusiveServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.HashSet;
@@ -23,37 +25,37 @@ import org.springframework.test.util.ReflectionTestUtils;
  * reaches a processor which has since gone on to another request. This test does the same, but all the time.
  */
 @Slow
+@UsesExclusiveServer
 class AsyncTimeoutIT {
 
     private static final int REQUESTS = 200;
 
     @Test
     void aLateTimeoutCheckLosesNoResponse() {
-        try (TestServer server = TestServer.start()) {
-            String queue = server.url() + "/000000000000/q?Action=";
-            post(server.url() + "/?Action=CreateQueue&QueueName=q").join();
-            Set<Processor> processors = new HashSet<>();
-            CompletableFuture<?> poll = post(queue + "ReceiveMessage&WaitTimeSeconds=20");
-            await().until(() -> processors.addAll(waitingProcessors(server)));
-            post(queue + "SendMessage&MessageBody=x").join();
-            poll.join();
+        TestServer server = SharedServer.EXCLUSIVE.get();
+        String queue = server.url() + "/000000000000/q?Action=";
+        post(server.url() + "/?Action=CreateQueue&QueueName=q").join();
+        Set<Processor> processors = new HashSet<>();
+        CompletableFuture<?> poll = post(queue + "ReceiveMessage&WaitTimeSeconds=20");
+        await().until(() -> processors.addAll(waitingProcessors(server)));
+        post(queue + "SendMessage&MessageBody=x").join();
+        poll.join();
 
-            AtomicBoolean over = new AtomicBoolean();
-            new Thread(() -> {
-                        while (!over.get()) {
-                            processors.forEach(processor -> processor.timeoutAsync(System.currentTimeMillis()));
-                            LockSupport.parkNanos(50_000);
-                        }
-                    })
-                    .start();
-            try {
-                for (int i = 0; i < REQUESTS; i++) {
-                    assertThat(post(queue + "SendMessage&MessageBody=x").join().statusCode())
-                            .isEqualTo(200);
-                }
-            } finally {
-                over.set(true);
+        AtomicBoolean over = new AtomicBoolean();
+        new Thread(() -> {
+                    while (!over.get()) {
+                        processors.forEach(processor -> processor.timeoutAsync(System.currentTimeMillis()));
+                        LockSupport.parkNanos(50_000);
+                    }
+                })
+                .start();
+        try {
+            for (int i = 0; i < REQUESTS; i++) {
+                assertThat(post(queue + "SendMessage&MessageBody=x").join().statusCode())
+                        .isEqualTo(200);
             }
+        } finally {
+            over.set(true);
         }
     }
 

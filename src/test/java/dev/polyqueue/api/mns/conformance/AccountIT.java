@@ -6,11 +6,13 @@ import com.aliyun.mns.model.AccountAttributes;
 import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesServerPair;
 import org.junit.jupiter.api.Test;
 
-/** The attributes of the account. Uses its own server, because a server has only one account. */
+/** The attributes of the account. Changes them only on the pair, because a server has only one account. */
 @Contract(value = "5", evidence = Evidence.OBSERVED)
 class AccountIT {
 
@@ -19,8 +21,9 @@ class AccountIT {
             value = {"5", "1.3", "1.9", "A63"},
             evidence = Evidence.OBSERVED)
     @Slow
+    @UsesServerPair
     void accountAttributesSurviveARestart() {
-        TestServer first = TestServer.start();
+        TestServer first = ServerPair.first();
         Mns mns = Mns.on(first);
         RawMns http = mns.http();
         Answer before = http.get("/?accountmeta=true").is(200);
@@ -38,7 +41,7 @@ class AccountIT {
         assertThat(shown.getTraceEnabled()).isOne();
         assertThat(shown.getLoggingBucket()).as("an attribute that was omitted").isEqualTo("b");
         mns.client().close();
-        first.close();
+
         try (TestServer second = TestServer.on(first.database())) {
             assertThat(new RawMns(second.url()).get("/?accountmeta=true").text("LoggingBucket"))
                     .isEqualTo("b");

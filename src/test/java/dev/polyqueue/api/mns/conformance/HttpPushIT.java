@@ -9,9 +9,11 @@ import dev.polyqueue.api.mns.conformance.Receiver.Post;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.ServerPair;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.UsesServerPair;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -229,13 +231,11 @@ class HttpPushIT {
 
     @Test
     @Slow
+    @UsesServerPair
     void allServersOnADatabaseHaveTheSamePushCertificate() throws Exception {
-        try (TestServer other = TestServer.on(mns.server().database());
-                TestServer alone = TestServer.start()) {
-            assertThat(certificate(other.url() + CERTIFICATE))
-                    .isEqualTo(certificate(mns.server().url() + CERTIFICATE))
-                    .isNotEqualTo(certificate(alone.url() + CERTIFICATE));
-        }
+        assertThat(certificate(ServerPair.second().url() + CERTIFICATE))
+                .isEqualTo(certificate(ServerPair.first().url() + CERTIFICATE))
+                .isNotEqualTo(certificate(mns.server().url() + CERTIFICATE));
     }
 
     @Test
