@@ -13,7 +13,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 # In percent, just under what the tests reach. Servers that run as separate processes are not measured
-COVERAGE_FLOORS = {"LINE": 0, "BRANCH": 0}
+COVERAGE_FLOORS = {"LINE": 94.5, "BRANCH": 88.3}
 ALLOWED_SKIPS = "needs Docker|Docker is not available|Citus coordinator"
 if os.geteuid() != 0:  # as on GitHub's runners, which can neither mount a disk nor give a file away
     ALLOWED_SKIPS += "|needs root|for root only"

@@ -33,7 +33,7 @@ jobs:
       - name: Run the tests
         run: |
           set -f
-          mvn -B -ntp -P ci -Dpolyqueue.test.postgres=citus -Dfaults.seed=$((GITHUB_RUN_NUMBER * 1000)) \
+          mvn -B -ntp -P ci -Dtest.full-size=true -Dpolyqueue.test.postgres=citus -Dfaults.seed=$((GITHUB_RUN_NUMBER * 1000)) \
             test-compile failsafe:integration-test@default ${{ matrix.options }} failsafe:verify
       - uses: actions/upload-artifact@v7
         if: failure()

@@ -18,11 +18,14 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.search.MessagePosition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Conditions in the engine's statements that matter only in rare situations, which no conformance test reaches. */
@@ -35,6 +38,21 @@ class StatementGuardsIT {
 
     private final TestServer server = TestServer.shared();
     private final EngineFixture engine = EngineFixture.withClock();
+
+    @Test
+    void oneTransactionStoresAMessageForAllConsumerGroups() {
+        Queue queue = engine.addGroup(
+                        engine.channelled(0), new ConsumerGroupDraft("billing", true, ConsumerGroupDefinition.ALL))
+                .orElseThrow();
+
+        engine.send(queue, "shared".repeat(1_000));
+
+        List<String> writers = Stream.of("delivery", "payload")
+                .map(table -> "SELECT xmin::text FROM " + table + " WHERE queue_id = " + queue.id())
+                .flatMap(query -> server.database().jdbc().queryForList(query, String.class).stream())
+                .toList();
+        assertThat(writers).hasSize(3).containsOnly(writers.get(0));
+    }
 
     @Test
     void aReceiveFromAChannelLeavesOneThatSharesItsBucket() {

@@ -152,12 +152,10 @@ class DeclaredQueuesIT {
     }
 
     @Test
-    @UsesExclusiveServer
     void startupChangesOnlySettingsThatDifferFromTheQueueFile(CapturedOutput output) throws Exception {
         Path first = QueueFileFixture.file(folder, "first.yaml", DocumentedExamples.yaml());
-        TestServer server = SharedServer.EXCLUSIVE.get();
-        QueueFileFixture.apply(server, first);
-        try (SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
+        try (TestServer server = start(first);
+                SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
                 QueueAdminClient admin = Clients.admin(server.url())) {
             String orders = server.url() + "/000000000000/orders";
             sqs.setQueueAttributes(queue -> queue.queueUrl(orders)
@@ -185,8 +183,8 @@ class DeclaredQueuesIT {
                         .replace("localhost:9000", "localhost:9001")
                         .replace("FilterTag: urgent", "FilterTag: calm")
                         .replace("localhost:8080", "localhost:9090"));
-        QueueFileFixture.apply(server, second);
-        try (SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
+        try (TestServer server = start(second);
+                SqsClient sqs = SdkClients.sqs(server.url(), "x", "us-east-1");
                 QueueAdminClient admin = Clients.admin(server.url())) {
             String orders = server.url() + "/000000000000/orders";
             assertThat(SdkClients.attributes(sqs, orders))

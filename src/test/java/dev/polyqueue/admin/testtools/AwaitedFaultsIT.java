@@ -10,6 +10,7 @@ import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.journal.RequestJournal;
 import dev.polyqueue.api.oci.conformance.TestQueue;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Faults that hit consumers which already wait, and tests that wait for faults. */
+@Slow
 class AwaitedFaultsIT {
 
     @AutoClose("shutdownNow")

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.admin.testtools.history.History;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Many tests that run in parallel against one server. */
+@Slow
 class ParallelChecksIT {
 
     /** More than Tomcat, or any pool with a queue, has threads. */

@@ -96,7 +96,7 @@ class ReturnToRealTimeIT {
         }
     }
 
-    /** On a server of its own, because it halts all writes. */
+    /** Needs a whole server, because it halts all writes. */
     @Test
     @Slow
     @UsesExclusiveServer

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.TestAccount.Reply;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import dev.polyqueue.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The events, checks and faults of a queue that triggers a function (Lambda contract section 7). */
+@Slow
 class TriggerChecksIT extends TriggerFixture {
 
     @ParameterizedTest

@@ -22,7 +22,7 @@ class AccountIT {
             evidence = Evidence.OBSERVED)
     @Slow
     @UsesServerPair
-    void accountAttributesSurviveARestart() {
+    void accountAttributesAreKnownToANewServer() {
         TestServer first = ServerPair.first();
         Mns mns = Mns.on(first);
         RawMns http = mns.http();

@@ -118,7 +118,7 @@ class RetryTokenIT {
 
     private HttpRequest.Builder requestOfTenancy(String tenancy) {
         return request(30)
-                .header(
+                .setHeader(
                         "Authorization",
                         "Signature version=\"1\",keyId=\"ocid1.tenancy.oc1.." + tenancy
                                 + "/ocid1.user.oc1..u/00:00\",algorithm=\"rsa-sha256\","
