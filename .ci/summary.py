@@ -62,7 +62,7 @@ if not quick or not slow:
 for counter, floor in COVERAGE_FLOORS.items():
     print(f"{counter.capitalize()} coverage: {coverage(counter):.2f}% (the floor is {floor}%)")
     if coverage(counter) < floor:
-        problems.append(f"{counter.capitalize()} coverage is below its floor. See {reports / 'coverage' / 'index.html'}")
+        problems.append(f"{counter.capitalize()} coverage is below its floor. See {reports}/coverage/index.html")
 if problems:
     sys.exit("\n".join(problems))
 

@@ -114,7 +114,7 @@ class RowLocksIT {
         void aRepeatedReceiveWaitsForItsAttemptAndItsMessageGroup(String table) {
             Supplier<List<Delivery>> receive = () ->
                     get(engine.messages.receive(new Receive(queue, queue.primary(), 1, 30_000, 0, () -> true, "try")));
-            receive.get();
+            assertThat(receive.get()).hasSize(1);
 
             assertThat(bodies(assertLocksFirst(table, receive))).containsExactly("first");
         }

@@ -34,7 +34,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
@@ -306,9 +305,9 @@ class SkipLockedIT {
     }
 
     /** One sweep may not be enough, because the server's own jobs and other tests' rows take turns with it. */
-    private static void sweepUntil(IntSupplier sweep, ThrowingRunnable assertion) {
+    private static void sweepUntil(Runnable sweep, ThrowingRunnable assertion) {
         await().pollDelay(Duration.ZERO).untilAsserted(() -> {
-            sweep.getAsInt();
+            sweep.run();
             assertion.run();
         });
     }
