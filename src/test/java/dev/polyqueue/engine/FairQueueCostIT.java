@@ -235,7 +235,7 @@ class FairQueueCostIT {
 
     private Cost claim(int limit, long visibleSince) {
         ClaimRequest request =
-                new ClaimRequest(queue, queue.primary(), null, new int[] {limit}, Receive.ANY_SIZE, HOUR, visibleSince);
+                new ClaimRequest(queue, queue.primary(), null, false, new int[] {limit}, Receive.ANY_SIZE, HOUR, visibleSince);
         return EngineFixture.get(server.bean("shortTransactions", TransactionExecutor.class)
                 .submit(() -> {
                     long[] before = read();

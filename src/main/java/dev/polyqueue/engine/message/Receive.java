@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitMillis how long to wait for the first message; 0 for no wait
  * @param caller the client. After a wait, messages are claimed only if it is still connected
  * @param attemptId on FIFO queues, a receive with the same ID returns the same messages for five minutes; else null
+ * @param onlyNew on SQS standard queues, whether to leave out the messages that have been received before
  */
 public record Receive(
         Queue queue,
@@ -25,10 +26,25 @@ public record Receive(
         long visibilityTimeoutMillis,
         long waitMillis,
         Caller caller,
-        @Nullable String attemptId) {
+        @Nullable String attemptId,
+        boolean onlyNew) {
 
     /** For {@code maxBytes}: only the number of messages is limited. */
     public static final long ANY_SIZE = Long.MAX_VALUE;
+
+    /** A receive of new and redelivered messages. */
+    public Receive(
+            Queue queue,
+            ConsumerGroup consumerGroup,
+            @Nullable Channel channel,
+            int limit,
+            long maxBytes,
+            long visibilityTimeoutMillis,
+            long waitMillis,
+            Caller caller,
+            @Nullable String attemptId) {
+        this(queue, consumerGroup, channel, limit, maxBytes, visibilityTimeoutMillis, waitMillis, caller, attemptId, false);
+    }
 
     /** A receive from any channel, of any size. */
     public Receive(

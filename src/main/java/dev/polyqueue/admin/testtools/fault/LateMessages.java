@@ -142,6 +142,7 @@ final class LateMessages {
                 request.queue(),
                 request.consumerGroup(),
                 request.channel(),
+                request.onlyNew(),
                 new int[] {1},
                 request.maxBytes(),
                 HIDDEN.toMillis(),

@@ -104,7 +104,7 @@ public final class ReceiverRegistry implements QueueListener {
      */
     public CompletableFuture<List<Delivery>> claimOrWait(Receive receive) {
         boolean noRoom = receive.waitMillis() > 0 && !receive.caller().mayWait();
-        WaitList.Key key = new WaitList.Key(receive.consumerGroup().name(), receive.channel());
+        WaitList.Key key = new WaitList.Key(receive.consumerGroup().name(), receive.channel(), receive.onlyNew());
         CompletableFuture<List<Delivery>> answer = new CompletableFuture<>();
         AtomicReference<WaitList> joined = new AtomicReference<>();
         listsByQueue.compute(receive.queue().id(), (id, known) -> {

@@ -72,8 +72,9 @@ final class WaitList {
      * Identifies a wait list within its queue. It names the consumer group, because a purge changes the group's ID.
      *
      * @param channel null for any channel
+     * @param onlyNew see {@link Receive#onlyNew}
      */
-    record Key(String consumerGroup, @Nullable Channel channel) {}
+    record Key(String consumerGroup, @Nullable Channel channel, boolean onlyNew) {}
 
     /** What all wait lists of a server work with. */
     record Context(
@@ -256,6 +257,7 @@ final class WaitList {
                 from,
                 consumerGroup,
                 key.channel,
+                key.onlyNew,
                 chosen.stream().mapToInt(receiver -> receiver.request.limit()).toArray(),
                 first.maxBytes(),
                 first.visibilityTimeoutMillis(),

@@ -42,6 +42,7 @@ final class StandardClaim {
     private static final List<Integer> SQS_BUCKETS =
             List.of(Buckets.GROUPED_RECEIVED, Buckets.GROUPED, Buckets.RECEIVED, Buckets.DEFAULT);
 
+    private static final List<Integer> NEW_BUCKETS = List.of(Buckets.GROUPED, Buckets.DEFAULT);
     private static final List<Integer> UNGROUPED_BUCKETS = List.of(Buckets.RECEIVED, Buckets.DEFAULT);
 
     private static final List<Integer> PRIORITY_BUCKETS =
@@ -115,7 +116,7 @@ final class StandardClaim {
         return switch (bucketing) {
             case CHANNEL -> List.of(channel == null ? Buckets.DEFAULT : channel.bucket());
             case PRIORITY -> PRIORITY_BUCKETS;
-            case RECEIVE_STATE -> SQS_BUCKETS;
+            case RECEIVE_STATE -> request.onlyNew() ? NEW_BUCKETS : SQS_BUCKETS;
         };
     }
 
@@ -161,7 +162,7 @@ final class StandardClaim {
     List<SelectedDelivery> select(BucketSearch search, List<LockedDelivery> found) {
         int wanted = search.limit();
         List<LockedDelivery> locked = lockMoreIfUndeliverable(search, found);
-        boolean fair = locked.size() >= wanted && locked.get(0).hasMessageGroup();
+        boolean fair = !request.onlyNew() && locked.size() >= wanted && locked.get(0).hasMessageGroup();
         if (fair) {
             BucketSearch ungrouped = search(UNGROUPED_BUCKETS, wanted);
             List<LockedDelivery> oldest = Stream.concat(

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The combined request of the receivers that one claim serves.
  *
  * @param channel the only channel to claim from, or null for any
+ * @param onlyNew see {@code Receive.onlyNew}
  * @param limits the maximum number of deliveries for each receiver, each at least 1. The messages of a FIFO message
  *     group all go to one receiver, and each receiver gets messages of one channel only
  * @param maxBytes the maximum stored size of all deliveries together, see {@code Receive.maxBytes}
@@ -23,6 +24,7 @@ public record ClaimRequest(
         Queue queue,
         ConsumerGroup consumerGroup,
         @Nullable Channel channel,
+        boolean onlyNew,
         int[] limits,
         long maxBytes,
         long visibilityTimeoutMillis,
@@ -31,7 +33,7 @@ public record ClaimRequest(
     /** Returns a copy whose {@link #visibleSince} is no later than the given time. */
     public ClaimRequest since(long time) {
         return new ClaimRequest(
-                queue, consumerGroup, channel, limits, maxBytes, visibilityTimeoutMillis, Math.min(time, visibleSince));
+                queue, consumerGroup, channel, onlyNew, limits, maxBytes, visibilityTimeoutMillis, Math.min(time, visibleSince));
     }
 
     /** The sum of the limits. */

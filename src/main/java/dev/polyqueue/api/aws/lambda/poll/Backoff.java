@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
+import dev.polyqueue.api.aws.lambda.poll.EventBatch.Purpose;
 import dev.polyqueue.engine.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +9,10 @@ import java.util.Map;
 
 /**
  * Slows a mapping down while its endpoint keeps failing, so that an outage doesn't use up the receives of a whole queue
- * (contract section 4). The mapping then alternates between a pause and a probe with one message. Not thread-safe.
+ * (contract section 4). The mapping then alternates between a pause and a probe with one message.
+ *
+ * <p>A pause holds back only retries. Each new message of a standard queue still gets a <em>trial</em>, one at a time,
+ * because the endpoint may be failing only for the messages ahead of it. Only {@link #isPaused} is thread-safe.
  */
 final class Backoff {
 
@@ -30,38 +34,55 @@ final class Backoff {
     private final Map<String, Integer> failuresByMessageId = new LinkedHashMap<>();
     private long failedMessages;
     private long pauseMillis;
-    private long realEnd;
-    private long accountEnd;
+    private boolean newMessagesHaveTurn;
+    private volatile long realEnd;
+    private volatile long accountEnd;
 
     Backoff(Clock realClock, Clock accountClock) {
         this.realClock = realClock;
         this.accountClock = accountClock;
     }
 
-    /** Only a probe can end a backoff. The answer to an earlier batch says nothing about the endpoint's state now. */
+    /** Only a probe or a trial can end a backoff. An earlier batch says nothing about the endpoint's state now. */
     void record(Outcome.Kind outcome, EventBatch batch) {
         if (outcome == Outcome.Kind.ENDPOINT_ERROR) {
             long counted = batch.messages().stream().filter(this::counts).count();
             batch.messages().forEach(this::rememberFailure);
             failedMessages += counted;
-            if (counted > 0 && isActive() && !isPaused()) { // invocations that fail together share a pause
+            newMessagesHaveTurn = true;
+            // Invocations that fail together share a pause
+            if (counted > 0 && isActive() && !isPaused() && batch.purpose() != Purpose.TRIAL) {
                 pauseMillis = Math.min(Math.max(FIRST_PAUSE_MILLIS, 2 * pauseMillis), MAX_PAUSE_MILLIS);
                 realEnd = realClock.now() + pauseMillis;
                 accountEnd = Long.MAX_VALUE;
             }
-        } else if (outcome.hasReachedFunction() && (batch.isProbe() || !isActive())) {
+        } else if (outcome.hasReachedFunction() && (batch.purpose() != Purpose.NORMAL || !isActive())) {
             reset();
         }
     }
 
-    /** Whether a new batch may join these. It must wait for a pause, and for a probe that could cause one. */
+    /** Whether a new batch may join these. It must wait for a trial, and for a probe that could cause a pause. */
     boolean allowsAnother(List<EventBatch> batches) {
-        boolean probing = isActive()
-                && batches.stream()
-                        .filter(EventBatch::isProbe)
-                        .flatMap(probe -> probe.messages().stream())
-                        .anyMatch(this::counts);
-        return !isPaused() && !probing;
+        return !isActive()
+                || batches.stream()
+                        .filter(batch -> batch.purpose() != Purpose.NORMAL)
+                        .flatMap(batch -> batch.messages().stream())
+                        .noneMatch(this::counts);
+    }
+
+    /**
+     * Whether the next receive is for new messages only, as it is once after each endpoint error. Retries come first in
+     * other receives, so enough bad ones would fill them all.
+     */
+    boolean takeTurnOfNewMessages() {
+        boolean turn = newMessagesHaveTurn;
+        newMessagesHaveTurn = false;
+        return turn;
+    }
+
+    /** The purpose of a batch that begins now. */
+    Purpose nextPurpose() {
+        return isPaused() ? Purpose.TRIAL : isActive() ? Purpose.PROBE : Purpose.NORMAL;
     }
 
     /** Whether an endpoint error for this message would be held against the endpoint. */

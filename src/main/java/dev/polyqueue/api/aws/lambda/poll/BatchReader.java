@@ -88,6 +88,16 @@ final class BatchReader {
 
     /** @param isWanted is called on threads of the engine, and must take no lock */
     void receive(Trigger trigger, Queue queue, int limit, BooleanSupplier isWanted) {
+        receive(trigger, queue, limit, false, WAIT_MILLIS, isWanted);
+    }
+
+    /** Like {@link #receive}, but leaves out retries, and waits for the given real time at most. */
+    void receiveNew(Trigger trigger, Queue queue, int limit, long waitMillis, BooleanSupplier isWanted) {
+        receive(trigger, queue, limit, true, Math.min(waitMillis, WAIT_MILLIS), isWanted);
+    }
+
+    private void receive(
+            Trigger trigger, Queue queue, int limit, boolean onlyNew, long waitMillis, BooleanSupplier isWanted) {
         URI url = trigger.endpoint().url();
         Caller caller = new MappingCaller(
                 "function " + trigger.definition().functionName(),
@@ -95,11 +105,14 @@ final class BatchReader {
         Receive request = new Receive(
                 queue,
                 queue.primary(),
+                null,
                 Math.min(limit, MAX_PER_RECEIVE),
+                Receive.ANY_SIZE,
                 LeaseKeeper.firstLeaseMillis(queue),
-                WAIT_MILLIS,
+                waitMillis,
                 caller,
-                null);
+                null,
+                onlyNew);
         // The memory is counted at once, before the engine claims for another mapping.
         receive = messages.receive(request)
                 .thenApply(

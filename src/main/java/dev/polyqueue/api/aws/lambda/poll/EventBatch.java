@@ -32,9 +32,16 @@ final class EventBatch {
         }
     }
 
+    /** Why a batch was begun. A {@link Backoff} has probes after its pauses, and trials during them. */
+    enum Purpose {
+        NORMAL,
+        PROBE,
+        TRIAL
+    }
+
     private final Invoker invoker;
     private final Runnable onChange;
-    private final boolean probe;
+    private final Purpose purpose;
     private List<HeldMessage> messages;
     private @Nullable CompletableFuture<InvocationPermit> permit;
     private @Nullable CompletableFuture<Result> invocation;
@@ -42,9 +49,9 @@ final class EventBatch {
     private boolean suspect;
 
     /** @param onChange runs when a permit is granted, and when an invocation ends */
-    EventBatch(List<HeldMessage> messages, boolean probe, Invoker invoker, Runnable onChange) {
+    EventBatch(List<HeldMessage> messages, Purpose purpose, Invoker invoker, Runnable onChange) {
         this.messages = messages;
-        this.probe = probe;
+        this.purpose = purpose;
         this.invoker = invoker;
         this.onChange = onChange;
     }
@@ -57,9 +64,8 @@ final class EventBatch {
         messages = choose.apply(messages);
     }
 
-    /** Whether it began during a {@link Backoff}. */
-    boolean isProbe() {
-        return probe;
+    Purpose purpose() {
+        return purpose;
     }
 
     boolean isInvoked() {

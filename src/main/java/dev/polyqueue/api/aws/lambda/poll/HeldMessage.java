@@ -49,6 +49,11 @@ final class HeldMessage {
         return receipt.messageGroup();
     }
 
+    /** Whether this is the first receive of a standard queue's message. */
+    boolean isNew() {
+        return receipt.receiveCount() == 1 && messageGroup() == null;
+    }
+
     /** Whether the mapping still hides it. If not, another consumer may have it. */
     boolean isHidden(long now) {
         return !lost && receipt.visibleAt() > now;

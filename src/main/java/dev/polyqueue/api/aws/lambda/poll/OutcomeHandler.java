@@ -34,12 +34,19 @@ final class OutcomeHandler {
     }
 
     /** Settles a batch that has reached the function. */
-    void settle(List<HeldMessage> batch, EventBatch.Result result, MappingDefinition mapping) {
+    void settle(EventBatch batch, EventBatch.Result result, MappingDefinition mapping) {
+        // A trial ignores the pause, so it must not make a dead letter of what may be an outage's victim
+        if (batch.purpose() == EventBatch.Purpose.TRIAL
+                && result.outcome() == Outcome.Kind.ENDPOINT_ERROR
+                && batch.messages().get(0).receipt().isLastReceive(leases.queue())) {
+            leases.release(batch.messages());
+            return;
+        }
         Set<String> failedIds = failedIds(result, mapping);
         List<HeldMessage> done = new ArrayList<>();
         List<HeldMessage> failed = new ArrayList<>();
         Set<String> failedGroups = new HashSet<>();
-        for (HeldMessage message : batch) {
+        for (HeldMessage message : batch.messages()) {
             String group = message.messageGroup();
             if (failedIds.contains(message.id())) {
                 failed.add(message);

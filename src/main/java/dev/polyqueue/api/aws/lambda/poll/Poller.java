@@ -1,7 +1,11 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.Map;
 import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
+import dev.polyqueue.api.aws.lambda.poll.EventBatch.Purpose;
 import dev.polyqueue.api.aws.lambda.mapping.MappingGuard;
 import dev.polyqueue.api.aws.sqs.message.SqsReceiptCodec;
 import dev.polyqueue.engine.EngineException;
@@ -43,13 +47,8 @@ final class Poller {
 
     private static final long NOT_PAUSED = 0;
 
-    /**
-     * Suspect batches wait this much longer than a pause, so that a new batch arrives before they can cause a crash.
-     */
-    private static final long HEAD_START_MILLIS = 250;
-
     /** After this many suspect batches, the endpoint is to blame, and the other messages stay in the queue. */
-    private static final int MAX_SUSPECTS = 100;
+    private static final int MAX_SUSPECTS = 1_000;
 
     /**
      * What all pollers share.
@@ -218,16 +217,17 @@ final class Poller {
             reporter.invoked(result, batch.messages().size(), backoff.isActive());
             batches.remove(batch);
             if (result.hasReachedFunction()) {
-                outcomeHandler.settle(batch.messages(), result, definition());
+                outcomeHandler.settle(batch, result, definition());
                 batches.forEach(EventBatch::functionIsUp);
             } else {
                 batches.add(batch); // at the end, so that suspect batches take turns
                 if (batch.isSuspect()) {
                     outcomeHandler.releaseFollowers(batch.messages());
                 }
-                pause();
                 if (result.unanswered()) {
-                    suspectsWaitUntil = pausedUntil + HEAD_START_MILLIS;
+                    suspectsWaitUntil = realNow() + PAUSE_MILLIS; // new batches go first
+                } else {
+                    pause();
                 }
             }
         });
@@ -255,17 +255,21 @@ final class Poller {
 
     private void dropOrReleaseWaiting(@Nullable Queue queue) {
         List<HeldMessage> unwanted = new ArrayList<>();
+        boolean paused = backoff.isPaused();
         UnaryOperator<List<HeldMessage>> stillWanted = waiting -> {
-            if (stopped || denied || backoff.isPaused()) {
-                unwanted.addAll(waiting);
-                return List.of();
-            }
-            return leases.dropLost(waiting, queue);
+            Map<Boolean, List<HeldMessage>> wanted = waiting.stream()
+                    .collect(Collectors.partitioningBy(message -> !stopped && !denied && (!paused || message.isNew())));
+            unwanted.addAll(wanted.getOrDefault(false, List.of()));
+            return leases.dropLost(wanted.getOrDefault(true, List.of()), queue);
         };
         next.retain(stillWanted);
         for (EventBatch batch : List.copyOf(batches)) {
             if (!batch.isInvoked()) {
                 batch.retain(stillWanted);
+                if (paused && batch.purpose() != Purpose.TRIAL) { // each of its messages gets its own trial
+                    next.add(batch.messages());
+                    batch.retain(all -> List.of());
+                }
                 if (batch.messages().isEmpty()) {
                     batch.giveUpPermit();
                     batches.remove(batch);
@@ -280,7 +284,7 @@ final class Poller {
         batches.forEach(this::invoke);
         while (mayBeginBatch() && isNextBatchDue()) {
             EventBatch batch =
-                    new EventBatch(next.take(batchSize()), backoff.isActive(), services.invoker(), this::wake);
+                    new EventBatch(next.take(batchSize()), backoff.nextPurpose(), services.invoker(), this::wake);
             batches.add(batch);
             invoke(batch);
         }
@@ -335,14 +339,21 @@ final class Poller {
     }
 
     private void receive(@Nullable Queue queue) {
-        wantedMessages = !denied && filter.defect().isEmpty() && mayBeginBatch() ? batchSize() : 0;
+        boolean paused = backoff.isPaused();
+        boolean mayReceive = !denied && filter.defect().isEmpty() && !(paused && queue != null && queue.isFifo());
+        wantedMessages = mayReceive && mayBeginBatch() ? batchSize() : 0;
         if (queue == null || wantedMessages == 0 || stopped || isPaused() || reader.isReceiving()) {
             return;
         }
         int limit = Math.min(wantedMessages - next.size(), room());
         if (limit > 0) {
             Trigger asked = trigger;
-            reader.receive(asked, queue, limit, () -> isWanted(asked, limit));
+            BooleanSupplier isWanted = () -> isWanted(asked, limit) && paused == backoff.isPaused();
+            if (!queue.isFifo() && (backoff.takeTurnOfNewMessages() || paused)) {
+                reader.receiveNew(asked, queue, limit, paused ? Math.max(1, backoff.pauseEnd() - realNow()) : 0, isWanted);
+            } else {
+                reader.receive(asked, queue, limit, isWanted);
+            }
             progress++;
         } else {
             realAlarm.setNoLaterThan(realNow() + PAUSE_MILLIS);

@@ -1,5 +1,7 @@
 package dev.polyqueue.api.aws.lambda.conformance;
 
+import java.util.List;
+import dev.polyqueue.testing.TestSize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
@@ -61,7 +63,7 @@ class BackoffIT {
     void thePauseEndsInRealTimeAndASuccessfulProbeRestoresFullBatches() {
         try (MappedQueue queue = workingQueue(false, 2)) {
             failWithBacklog(queue, BAD_GATEWAY, 100, 10);
-            await().until(() -> queue.batches().stream().anyMatch(batch -> batch.size() == 1));
+            queue.advance(VISIBILITY_TIMEOUT); // the probe fails, and another pause begins
             queue.function.forgetInvocations();
 
             queue.function.answering(SUCCESS);
@@ -97,6 +99,7 @@ class BackoffIT {
     void anyAdvanceEndsThePause() {
         try (MappedQueue queue = workingQueue(false, 2)) {
             failWithBacklog(queue, BAD_GATEWAY, 100, 10);
+            queue.advance(VISIBILITY_TIMEOUT);
 
             for (int i = 0; i < 7; i++) {
                 queue.function.forgetInvocations();
@@ -154,6 +157,68 @@ class BackoffIT {
             IntStream.range(0, 3).forEach(i -> queue.advance(VISIBILITY_TIMEOUT));
 
             assertThat(queue.visible() + queue.inFlight()).isGreaterThanOrEqualTo(20);
+        }
+    }
+
+    static Stream<Arguments> crashes() {
+        int many = TestSize.of(40, 200);
+        return Stream.of(
+                argumentSet("502", BAD_GATEWAY, 20, 10, 2),
+                argumentSet("500, one message at a time", Answer.of(500, ""), many, 1, 2),
+                argumentSet("closed connections", Answer.closed(), many, 10, 3),
+                argumentSet("only one receive", BAD_GATEWAY, 30, 1, 1));
+    }
+
+    /** The clock is frozen, and the pauses of all those messages would take far longer than the test waits. */
+    @ParameterizedTest
+    @MethodSource("crashes")
+    void aNewMessageIsInvokedDespiteTheBadOnesBeforeAndAfterIt(Answer crash, int bad, int batchSize, int maxReceiveCount) {
+        try (MappedQueue queue = workingQueue(false, maxReceiveCount)) {
+            failWithBacklog(queue, crash, bad, batchSize);
+            queue.function.handling(invocation -> invocation.bodies().equals(List.of("good")) ? SUCCESS : crash);
+            IntStream.range(0, 6).forEach(i -> queue.advance(Duration.ofSeconds(i == 0 ? 5 : 1))); // pauses now last 30 s
+
+            queue.send("before", "good", "after");
+
+            await().atMost(Duration.ofSeconds(20)).until(() -> queue.batches().contains(List.of("good")));
+        }
+    }
+
+    /** Their third failures cause no pause, and there is always another one to retry. */
+    @Test
+    void aNewMessageOvertakesTheRetriesOfMessagesThatKeepCrashingTheFunction() {
+        try (MappedQueue queue = workingQueue(false, 1_000)) {
+            queue.update(members -> members.scalingConfig(scaling -> scaling.maximumConcurrency(2)));
+            failWithBacklog(queue, BAD_GATEWAY, 30, 1);
+            await().until(() -> {
+                queue.function.forgetInvocations();
+                queue.advance(VISIBILITY_TIMEOUT);
+                return queue.function.bodies().size() >= 30;
+            });
+            queue.update(members -> members.enabled(false));
+            queue.advance(VISIBILITY_TIMEOUT);
+            queue.send("good");
+            queue.function.forgetInvocations();
+
+            queue.update(members -> members.enabled(true));
+
+            await().until(() -> queue.function.bodies().contains("good"));
+            assertThat(queue.function.bodies().indexOf("good")).isLessThan(10);
+        }
+    }
+
+    @Test
+    void newMessagesAreNotDeadLetteredDuringAPauseEvenIfTheyHaveOnlyOneReceive() {
+        try (MappedQueue queue = workingQueue(false, 1)) {
+            failWithBacklog(queue, BAD_GATEWAY, 10, 10);
+            IntStream.range(0, 30).forEach(i -> send(queue, "during the outage"));
+            queue.awaitIdle();
+
+            queue.function.forgetInvocations();
+            queue.function.answering(SUCCESS);
+            advanceUntilEmpty(queue);
+
+            assertThat(queue.function.bodies()).filteredOn("during the outage"::equals).hasSizeGreaterThanOrEqualTo(24);
         }
     }
 

@@ -182,17 +182,12 @@ class UnseenMessagesIT {
     }
 
     @Test
-    void aHundredBatchesWhoseConnectionsWereClosedPauseReceivingAndThenRunConcurrently() {
+    void aThousandBatchesWhoseConnectionsWereClosedPauseReceivingAndThenRunConcurrently() {
         try (MappedQueue queue = queue(false)) {
-            // Closing them all at once saves a pause after each.
-            CountDownLatch arrived = new CountDownLatch(100);
-            queue.function.handling(invocation -> {
-                arrived.countDown();
-                return arrived.await(1, TimeUnit.MINUTES) ? Answer.closed() : SUCCESS;
-            });
-            IntStream.range(0, 100).forEach(i -> queue.send("early"));
+            queue.function.answering(Answer.closed());
+            IntStream.range(0, 100).forEach(i -> queue.send(Collections.nCopies(10, "early").toArray(String[]::new)));
             queue.map(new FunctionDefinition(queue.function.url(), 100, null, false), members -> members.batchSize(1));
-            queue.function.awaitInvocations(100);
+            queue.function.awaitInvocations(1_000);
             queue.awaitIdle();
 
             queue.send("late");
