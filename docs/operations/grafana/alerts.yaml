@@ -61,10 +61,11 @@ groups:
           summary: The TLS certificate for {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
 
       - alert: PolyqueueOldTransaction
-        expr: max(polyqueue_database_oldest_transaction_age_seconds) > 1800
+        expr: max(polyqueue_database_oldest_xmin_age) > 100000
+        for: 30m
         labels: {severity: warning}
         annotations:
-          summary: A database transaction has been open for {{ $value | humanizeDuration }}
+          summary: A transaction or a replication slot holds back vacuum by {{ $value | humanize }} transactions
 
       - alert: PolyqueueMemoryLow
         expr: max by (instance) (jvm_gc_overhead) > 0.2

@@ -111,7 +111,8 @@ export class ServerScreen extends Component {
           oldest ? duration(oldest.seconds) : 'None',
           [
             oldest?.seconds >= 10 && `${oldest.client || 'A client'} (${oldest.owner}). `,
-            'Normally a few seconds. PostgreSQL cannot clean up deleted messages until it finishes',
+            'Normally a few seconds. PostgreSQL cannot clean up deleted messages until it finishes. ',
+            "Other roles' transactions count only if this role has pg_read_all_stats",
           ],
           isBad('oldestTransaction'),
         ),

@@ -37,7 +37,10 @@ public class DatabaseStatistics {
             ORDER BY since
             """;
 
-    /** Finds the oldest transaction of another session, including prepared ones, which have no session. */
+    /**
+     * Finds the oldest transaction of another session, including prepared ones, which have no session. PostgreSQL hides
+     * the start times of other roles' sessions, unless this role has {@code pg_read_all_stats}.
+     */
     private static final String OLDEST_TRANSACTION = """
             SELECT * FROM (
               SELECT pid AS process, usename AS owner, application_name AS client,
@@ -46,6 +49,23 @@ public class DatabaseStatistics {
               UNION ALL
               SELECT NULL, owner, gid, round(extract(epoch FROM prepared) * 1000) FROM pg_prepared_xacts) AS transactions
             ORDER BY since LIMIT 1
+            """;
+
+    /**
+     * Finds the session, the prepared transaction and the replication slot that hold back vacuum the most. Every role
+     * can read these columns. A snapshot matters only in this database or on a standby, but a transaction ID anywhere.
+     * Autovacuum's sessions have no role, and hold nothing back.
+     */
+    private static final String OLDEST_XMIN = """
+            SELECT DISTINCT ON (kind) * FROM (
+              SELECT 'session' AS kind, pid::text AS id, usename::text AS owner,
+                greatest(age(backend_xid), CASE WHEN coalesce(datname = current_database(), true) THEN age(backend_xmin) END) AS age
+              FROM pg_stat_activity WHERE usesysid IS NOT NULL AND pid <> pg_backend_pid()
+              UNION ALL
+              SELECT 'prepared transaction', gid, owner::text, age(transaction) FROM pg_prepared_xacts
+              UNION ALL
+              SELECT 'replication slot', slot_name::text, NULL, greatest(age(xmin), age(catalog_xmin)) FROM pg_replication_slots
+            ) AS holders WHERE age IS NOT NULL ORDER BY kind, age DESC
             """;
 
     /**
@@ -145,6 +165,26 @@ public class DatabaseStatistics {
                 .forEach((worker, found) -> found.forEach(one -> oldest.add(
                         new Transaction(one.process(), one.owner() + " on " + worker, one.client(), one.since()))));
         return oldest.stream().min(Comparator.comparingLong(Transaction::since));
+    }
+
+    /**
+     * Something that keeps PostgreSQL from vacuuming deleted rows.
+     *
+     * @param kind "session", "prepared transaction" or "replication slot"
+     * @param id the session's process ID, the transaction's ID or the slot's name
+     * @param owner the database user; null for a replication slot
+     * @param age how many writing transactions have begun since the oldest that it still needs
+     */
+    public record XminHolder(String kind, String id, @Nullable String owner, long age) {}
+
+    /** Finds the oldest holder of each kind on each node, whichever role it belongs to. */
+    public List<XminHolder> xminHolders() {
+        List<XminHolder> holders =
+                new ArrayList<>(jdbc.sql(OLDEST_XMIN).query(XminHolder.class).list());
+        onWorkers(OLDEST_XMIN, XminHolder.class)
+                .forEach((worker, found) -> found.forEach(
+                        one -> holders.add(new XminHolder(one.kind(), one.id() + " on " + worker, one.owner(), one.age()))));
+        return holders;
     }
 
     /**

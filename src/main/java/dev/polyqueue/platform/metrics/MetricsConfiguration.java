@@ -6,6 +6,7 @@ import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.database.DatabaseStatistics;
+import dev.polyqueue.platform.database.DatabaseStatistics.XminHolder;
 import dev.polyqueue.platform.database.DatabaseStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.TimeGauge;
@@ -107,25 +108,34 @@ class MetricsConfiguration {
 
     @Bean
     MeterBinder databaseMeters(DatabaseStatus status, DatabaseStatistics database, Clock clock) {
-        ScrapeQuery<Double> age = new ScrapeQuery<>(() -> Optional.of(oldestTransactionAge(database, clock.now())));
+        ScrapeQuery<OldestAges> ages = new ScrapeQuery<>(() -> OldestAges.read(database, clock.now()));
         return registry -> {
+            Gauge.builder("polyqueue.database.oldest.xmin.age", () -> ages.get().map(OldestAges::xmin).orElse(Double.NaN))
+                    .description("how many transactions vacuum is held back by a session or a replication slot")
+                    .register(registry);
             Gauge.builder("polyqueue.database.available", status, it -> it.isAvailable() ? 1 : 0)
                     .description("1 if the database can store messages, otherwise 0")
                     .register(registry);
             TimeGauge.builder(
                             "polyqueue.database.oldest.transaction.age",
-                            () -> age.get().orElse(Double.NaN),
+                            () -> ages.get().map(OldestAges::seconds).orElse(Double.NaN),
                             TimeUnit.SECONDS)
                     .description("how long the oldest transaction in the database has been open")
                     .register(registry);
         };
     }
 
-    private static double oldestTransactionAge(DatabaseStatistics database, long now) {
-        try {
-            return database.oldestTransaction().map(oldest -> oldest.age(now)).orElse(0L);
-        } catch (StoreUnavailableException unknown) {
-            return Double.NaN;
+    /** @param xmin in transactions */
+    private record OldestAges(double seconds, double xmin) {
+
+        static Optional<OldestAges> read(DatabaseStatistics database, long now) {
+            try {
+                return Optional.of(new OldestAges(
+                        database.oldestTransaction().map(oldest -> oldest.age(now)).orElse(0L),
+                        database.xminHolders().stream().mapToLong(XminHolder::age).max().orElse(0)));
+            } catch (StoreUnavailableException unknown) {
+                return Optional.empty();
+            }
         }
     }
 }

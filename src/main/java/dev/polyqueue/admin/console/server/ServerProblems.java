@@ -1,7 +1,9 @@
 package dev.polyqueue.admin.console.server;
 
+import java.util.Objects;
 import dev.polyqueue.platform.database.DatabaseStatistics.Table;
 import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
+import dev.polyqueue.platform.database.DatabaseStatistics.XminHolder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,8 @@ final class ServerProblems {
     /** Long enough for a backup. */
     private static final long MAX_TRANSACTION_SECONDS = 600;
 
+    /** In transactions. A busy server needs a few minutes for them. */
+    private static final long MAX_XMIN_AGE = 100_000;
     /** Vacuum removes this many within seconds, unless something blocks it. */
     private static final long MAX_DEAD_ROWS = 1_000_000;
 
@@ -36,14 +40,22 @@ final class ServerProblems {
             @Nullable String outage,
             List<ExecutorView> executors,
             @Nullable Transaction oldest,
+            List<XminHolder> holders,
             List<Table> tables,
             long now) {
         List<ServerProblem> problems = new ArrayList<>();
         if (outage != null) {
             problems.add(new ServerProblem("database", outage));
         }
+        String reported = "";
         if (oldest != null && oldest.age(now) > MAX_TRANSACTION_SECONDS) {
             problems.add(new ServerProblem("oldestTransaction", transaction(oldest, oldest.age(now) / 60)));
+            reported = Objects.toString(oldest.process(), oldest.client());
+        }
+        for (XminHolder holder : holders) {
+            if (holder.age() > MAX_XMIN_AGE && !holder.id().equals(reported)) {
+                problems.add(new ServerProblem("oldestTransaction", heldBack(holder)));
+            }
         }
         for (Table table : tables) {
             if (table.dead() > Math.max(MAX_DEAD_ROWS, table.live())) {
@@ -65,6 +77,16 @@ final class ServerProblems {
             }
         }
         return problems;
+    }
+
+    private static String heldBack(XminHolder holder) {
+        return ("The %s %s%s has kept PostgreSQL from cleaning up during the last %,d transactions, which slows down"
+                        + " receives and fills the disk. If it is not needed, ask the database's administrator to remove it")
+                .formatted(
+                        holder.kind(),
+                        holder.id(),
+                        holder.owner() == null ? "" : " (" + holder.owner() + ")",
+                        holder.age());
     }
 
     private static String transaction(Transaction oldest, long minutes) {

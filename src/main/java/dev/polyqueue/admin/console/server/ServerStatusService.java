@@ -65,7 +65,7 @@ class ServerStatusService {
                 version,
                 Instant.ofEpochMilli(now),
                 Instant.ofEpochMilli(startedAt),
-                ServerProblems.of(status.explanation(), executors, oldest, tables, now),
+                ServerProblems.of(status.explanation(), executors, oldest, database.xminHolders(), tables, now),
                 servers.isEmpty() ? List.of(new ServerInstance(null, Instant.ofEpochMilli(startedAt))) : servers,
                 receivers.waiting(),
                 executors,
