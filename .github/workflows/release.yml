@@ -67,6 +67,20 @@ jobs:
       - run: pip install pytest pytest-xdist boto3 'moto[server]'
       - uses: ./.github/actions/install-linters
       - run: .ci/run
+      - name: Test the upgrade from the latest release
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          previous=$(gh release list --exclude-drafts --limit 1 --json tagName --jq '.[].tagName')
+          [[ $previous ]] || exit 0 # this is the first release
+          gh release download "$previous" --pattern 'polyqueue-*-linux-amd64.jar' --output "$RUNNER_TEMP/polyqueue.jar"
+          git fetch --depth 1 origin tag "$previous"
+          incompatible=false
+          for migration in $(git diff --name-only --diff-filter A "$previous" HEAD -- 'db/migration/V*'); do
+            grep -q schema_compatibility "$migration" || incompatible=true
+          done
+          mvn -B -ntp test -Dtest=RollingUpgradeIT -Dupgrade.from="$RUNNER_TEMP/polyqueue.jar" \
+            -Dupgrade.incompatible="$incompatible"
 
   # The later jobs publish these files, and build none
   files:

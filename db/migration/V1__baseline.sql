@@ -279,6 +279,14 @@ CREATE TABLE account_clock (
 -- 2. State that all servers share
 ------------------------------------------------------------------------------------------------------------------------
 
+-- Which servers may use this schema. A server refuses a schema that is newer than its own last migration, unless each
+-- later migration has a row here that admits it.
+CREATE TABLE schema_compatibility (
+    version                   text PRIMARY KEY,     -- of a migration
+    oldest_compatible_version text NOT NULL         -- servers whose last migration is this one or later may use it
+);
+INSERT INTO schema_compatibility (version, oldest_compatible_version) VALUES ('1', '1');
+
 -- A single row. Each server takes the next number when it starts, and again after PostgreSQL has restarted. The number
 -- keeps the server's message IDs unique.
 CREATE TABLE cluster (
@@ -376,6 +384,9 @@ CREATE INDEX delivery_received ON delivery (consumer_group_id, receive_count, vi
 CREATE INDEX delivery_released ON delivery ((consumer_group_id + 0), bucket, visible_at)
     WHERE receive_count > 0 AND visible_at <= sent_at;
 
+-- OCI: tells whether a row of payload is still needed. Messages with a single recipient do not pay for this index.
+CREATE INDEX delivery_shared ON delivery (id, queue_id) WHERE body IS NULL;
+
 -- A receipt contains the primary key of its delivery. If the delivery has moved since, this table has its current key.
 CREATE TABLE moved_delivery (
     id                bigint  NOT NULL,
@@ -436,6 +447,10 @@ CREATE INDEX fifo_message_group_ready ON fifo_message_group (consumer_group_id, 
     WHERE ready_at < 9000000000000000000;
 CREATE INDEX fifo_message_group_empty ON fifo_message_group (consumer_group_id, ready_at)
     WHERE ready_at >= 9000000000000000000;
+
+-- MNS: finds the groups whose first message may be a dead letter, because a receive has seen it.
+CREATE INDEX fifo_message_group_seen ON fifo_message_group (consumer_group_id, ready_at, first_sequence)
+    WHERE ready_at < 9000000000000000000 AND last_sequence >= first_sequence;
 
 -- The deduplication IDs that FIFO queues have accepted recently. They outlive their messages, but not a purge.
 CREATE TABLE fifo_deduplication (

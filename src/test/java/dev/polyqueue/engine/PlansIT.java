@@ -1,5 +1,10 @@
 package dev.polyqueue.engine;
 
+import java.util.HashMap;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -112,7 +117,7 @@ class PlansIT {
                     List.of("delivery_received", "consumer_group_id = receive_count >= visible_at")),
             Map.entry(
                     "DeadLetterRepository.LOCK_DUE_GROUPS",
-                    List.of("fifo_message_group_ready", "consumer_group_id = ready_at")),
+                    List.of("fifo_message_group_seen", "consumer_group_id = ready_at")),
             Map.entry(
                     "DeadLetterRepository.DUE_HEADS",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
@@ -180,6 +185,10 @@ class PlansIT {
             Map.entry(
                     "FifoTopicRepository.FIND",
                     List.of("topic_deduplication_pkey", "deduplication = scope = topic_id =")),
+            Map.entry(
+                    "MessageMaintenanceRepository.EXPIRED_FIFO",
+                    List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence >=")),
+            Map.entry("MessageMaintenanceRepository.SETTLED_PAYLOADS", List.of("delivery_shared", "id =")),
             Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
 
     private static final Map<String, Field> STATEMENTS = new ClassFileImporter()
@@ -256,6 +265,36 @@ class PlansIT {
     void releasedDeliveriesAreFoundWithoutReadingTheBacklog() throws Exception {
         assertThat(plan("DeliveryRepository.LOCK_VISIBLE"))
                 .containsPattern("using delivery_released on .*\\n\\s*Index Cond: .*consumer_group_id.*bucket =");
+    }
+
+    @Test
+    void dueFifoDeadLettersAreFoundWithoutReadingTheBacklog() throws Exception {
+        assertThat(plan("DeadLetterRepository.NEXT_DUE")).contains("using fifo_message_group_seen");
+    }
+
+    /** PostgreSQL refuses a prepared statement whose columns have changed, which would break a rolling upgrade. */
+    @Test
+    void noResultChangesWhenAMigrationAddsAColumn() throws SQLException {
+        TestDatabase database = TestPostgres.newDatabaseWithTables();
+        Map<String, Integer> before = resultColumns(database);
+        database.jdbc()
+                .queryForList("SELECT tablename FROM pg_tables WHERE schemaname = 'public'", String.class)
+                .forEach(table -> database.jdbc().execute("ALTER TABLE " + table + " ADD COLUMN added text"));
+
+        assertThat(resultColumns(database)).containsAllEntriesOf(before).hasSizeGreaterThan(50);
+    }
+
+    private static Map<String, Integer> resultColumns(TestDatabase database) throws SQLException {
+        Map<String, Integer> columns = new HashMap<>();
+        try (Connection connection = DriverManager.getConnection(
+                database.url() + (database.url().contains("?") ? "&" : "?") + "preferQueryMode=simple", database.user(), database.password())) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+            STATEMENTS.forEach((name, field) -> {
+                jdbc.execute("DEALLOCATE ALL; PREPARE statement AS " + numbered(text(field).split(";\n")[0]));
+                columns.put(name, jdbc.queryForObject("SELECT cardinality(result_types) FROM pg_prepared_statements", Integer.class));
+            });
+        }
+        return columns;
     }
 
     @Test

@@ -39,7 +39,13 @@ public enum Outage {
     TABLES_MISSING(
             "Polyqueue's tables are missing or incomplete",
             "If a backup is being restored, requests will succeed as soon as the restore has finished"),
+    SCHEMA_MISMATCH(
+            "The database's schema does not match this server",
+            "If the schema is newer, upgrade this server. If it is older, restart this server to migrate it"),
     SYSTEM_ERROR("The database reported a system or I/O error", "Check PostgreSQL's log and disk");
+
+    /** An SQLSTATE that PostgreSQL does not use. */
+    private static final String SCHEMA_MISMATCH_STATE = "PQ001";
 
     private static final String INCOMPLETE_COMMIT = "failed to commit transaction on ";
 
@@ -76,6 +82,11 @@ public enum Outage {
         return lost ? WORKER_UNREACHABLE : outage;
     }
 
+    /** Creates a failure whose outage is {@link #SCHEMA_MISMATCH}. */
+    public static SQLException schemaMismatch(String reason) {
+        return new SQLException(reason, SCHEMA_MISMATCH_STATE);
+    }
+
     /** Whether the failure comes from a Citus node other than the connected one. */
     public static boolean isOnOtherNode(Throwable failure) {
         SQLException sql = sql(failure);
@@ -108,6 +119,7 @@ public enum Outage {
             case "53100" -> DISK_FULL;
             case "53200" -> OUT_OF_MEMORY;
             case "53300" -> TOO_MANY_CONNECTIONS;
+            case SCHEMA_MISMATCH_STATE -> SCHEMA_MISMATCH;
             default -> ofClass(state);
         };
     }

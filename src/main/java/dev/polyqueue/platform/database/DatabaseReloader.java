@@ -1,5 +1,9 @@
 package dev.polyqueue.platform.database;
 
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.springframework.scheduling.annotation.Scheduled;
+import java.util.concurrent.TimeUnit;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -7,6 +11,7 @@ import dev.polyqueue.platform.log.LogRateLimiter;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import org.flywaydb.core.api.MigrationVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -43,6 +48,7 @@ class DatabaseReloader implements SmartInitializingSingleton {
     private final DatabaseFence fence;
     private final PoolSupervisor pool;
     private final DatabaseStatus status;
+    private final SchemaMigration migration;
     private final JdbcClient jdbc;
     private final TransactionRunner transactions;
     private final ApplicationEventPublisher events;
@@ -54,6 +60,7 @@ class DatabaseReloader implements SmartInitializingSingleton {
             DatabaseFence fence,
             PoolSupervisor pool,
             DatabaseStatus status,
+            SchemaMigration migration,
             JdbcClient jdbc,
             TransactionRunner transactions,
             ApplicationEventPublisher events,
@@ -61,6 +68,7 @@ class DatabaseReloader implements SmartInitializingSingleton {
         this.fence = fence;
         this.pool = pool;
         this.status = status;
+        this.migration = migration;
         this.jdbc = jdbc;
         this.transactions = transactions;
         this.events = events;
@@ -71,13 +79,39 @@ class DatabaseReloader implements SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         fence.onClose(() -> reloadAfter(Duration.ZERO));
         fence.open(transactions.call(() -> {
-            // The schema may also hold other people's tables, whose keys come and go.
-            String migrations = new MigratedSchema().source();
-            tablesAtStartup = tables().stream()
-                    .filter(table -> migrations.contains("CREATE TABLE " + table.name + " ("))
-                    .toList();
+            Predicate<String> isOwn = ownTables();
+            tablesAtStartup = tables().stream().filter(table -> isOwn.test(table.name)).toList();
             return identity();
         }));
+    }
+
+    /** Recognizes Polyqueue's tables by name. The schema may also hold other people's, whose keys come and go. */
+    static Predicate<String> ownTables() {
+        String migrations = new MigratedSchema().source();
+        return name -> migrations.contains("CREATE TABLE " + name + " (");
+    }
+
+    /** Stops all transactions if a server of a later release has migrated the schema beyond what this one can use. */
+    @Scheduled(fixedDelay = 5, initialDelay = 5, timeUnit = TimeUnit.SECONDS)
+    void checkSchemaVersion() {
+        try {
+            requireUsableSchema();
+        } catch (SQLException mismatch) {
+            fence.keepClosed(report(mismatch));
+            reloadAfter(RETRY_PAUSE);
+        }
+    }
+
+    private void requireUsableSchema() throws SQLException {
+        SchemaVersion own = migration.version();
+        if (own == null) {
+            return;
+        }
+        Optional<MigrationVersion> unusable = transactions.call(
+                () -> Optional.of(own.inDatabase(jdbc)).filter(schema -> !own.isUsable(jdbc)));
+        if (unusable.isPresent()) {
+            throw Outage.schemaMismatch("it " + own.mismatch(unusable.get()));
+        }
     }
 
     private void reloadAfter(Duration pause) {
@@ -91,6 +125,7 @@ class DatabaseReloader implements SmartInitializingSingleton {
             pool.renewConnections(); // some may still lead to the old database
             String identity = transactions.call(this::identity);
             requireCompleteRestore();
+            requireUsableSchema();
             events.publishEvent(new DatabaseReplacedEvent());
             fence.open(identity);
             log.info("The database was restarted or replaced, so the server has reloaded its state");

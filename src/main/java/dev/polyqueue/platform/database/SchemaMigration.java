@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.exception.FlywayValidateException;
@@ -83,6 +84,7 @@ class SchemaMigration implements FlywayMigrationStrategy {
 
     private final String database;
     private final @Nullable Path bundledData;
+    private volatile @Nullable SchemaVersion version;
 
     @Autowired
     SchemaMigration(DatabaseStart start, PolyqueueSettings settings) {
@@ -131,6 +133,11 @@ class SchemaMigration implements FlywayMigrationStrategy {
             adapted.baselineOnMigrate(true).baselineVersion("0");
         }
         Flyway flyway = adapted.load();
+        SchemaVersion own = SchemaVersion.of(flyway, quoted(schema) + "." + quoted(configuration.getTable()));
+        version = own;
+        if (isNewerButCompatible(own, adapted, jdbc)) {
+            return;
+        }
         if (citus && jdbc.sql(IS_RESTORED_DUMP).query(Boolean.class).single()) {
             jdbc.sql(LOCK).param(schema).query(row -> {});
             jdbc.sql("DELETE FROM " + configuration.getTable() + " WHERE script = 'R__distribute.sql'")
@@ -144,6 +151,9 @@ class SchemaMigration implements FlywayMigrationStrategy {
             checkCreatePermission(jdbc, schema);
         }
         jdbc.sql(LOCK).param(schema).query(row -> {});
+        if (isNewerButCompatible(own, adapted, jdbc)) { // a newer server may have had the lock first
+            return;
+        }
         if (!configuration.isBaselineOnMigrate() && flyway.info().applied().length == 0) {
             checkNoTables(jdbc, schema, configuration.getTable());
         }
@@ -153,6 +163,37 @@ class SchemaMigration implements FlywayMigrationStrategy {
         } else if (result.migrationsExecuted > 0 && citus) {
             log.info("Distributed the tables with Citus");
         }
+    }
+
+    /**
+     * Whether a later release has migrated the schema, and declared that this one can still use it. Nothing may be
+     * migrated then, because this server's repeatable migrations would replace the newer ones.
+     *
+     * @throws DatabaseSetupException if the schema is newer without such a declaration
+     */
+    private boolean isNewerButCompatible(SchemaVersion own, Configuration configuration, JdbcClient jdbc) {
+        MigrationVersion schema = own.inDatabase(jdbc);
+        if (schema.compareTo(own.own()) <= 0) {
+            return false;
+        }
+        Flyway.configure(configuration.getClassLoader())
+                .configuration(configuration)
+                .ignoreMigrationPatterns("*:future", "repeatable:*")
+                .load()
+                .validate();
+        if (!own.isUsable(jdbc)) {
+            String place = bundledData == null ? "The database " + database : "The data in " + bundledData.toAbsolutePath();
+            throw new DatabaseSetupException(place + " " + own.mismatch(schema)
+                    + ". A newer release of Polyqueue has migrated it. Run that release, or restore a backup from before the upgrade.");
+        }
+        log.info("Using schema version {}, which is compatible with this server's version {}", schema, own.own());
+        return true;
+    }
+
+    /** This server's schema version; null if Flyway has not run. */
+    @Nullable
+    SchemaVersion version() {
+        return version;
     }
 
     /** The schema in Flyway's own settings, which Flyway creates if it is missing. */

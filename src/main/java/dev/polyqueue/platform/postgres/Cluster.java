@@ -1,5 +1,8 @@
 package dev.polyqueue.platform.postgres;
 
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -70,6 +73,33 @@ record Cluster(Path home) {
             throw EmbeddedPostgresException.unusable(Objects.requireNonNullElse(home.getParent(), home), home, e);
         }
         return new Cluster(home);
+    }
+
+    /**
+     * Refuses to create a cluster beside another major version's, because its queues would seem to have vanished.
+     *
+     * @throws EmbeddedPostgresException with the steps to move the data
+     */
+    static void refuseOtherVersions(Path home) {
+        if (Files.isDirectory(home)) {
+            return;
+        }
+        Path directory = Objects.requireNonNull(home.getParent());
+        try (Stream<Path> siblings = Files.list(directory)) {
+            Optional<Path> other = siblings.filter(Files::isDirectory)
+                    .filter(sibling -> sibling.getFileName().toString().matches("pg[0-9]+"))
+                    .max(Comparator.naturalOrder());
+            if (other.isPresent()) {
+                throw new EmbeddedPostgresException(("%1$s holds the data of PostgreSQL %2$s, but this release bundles"
+                                + " PostgreSQL %3$s, which cannot read it. To move the data: 1. Start the release that"
+                                + " wrote it, and run pg_dump. 2. Stop it, and move %1$s out of the data directory."
+                                + " 3. Start this release, run pg_restore, and restart it. The commands are under"
+                                + " \"Upgrades\" in docs/operations/operating.md. To start empty instead, delete %1$s.")
+                        .formatted(other.get(), other.get().getFileName().toString().substring(2), Binaries.major()));
+            }
+        } catch (IOException e) {
+            throw EmbeddedPostgresException.unusable(directory, home, e);
+        }
     }
 
     Path data() {

@@ -63,6 +63,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         DirectoryLock lock = DirectoryLock.acquire(home);
         try {
             Path data = home.resolve("pg" + Binaries.major());
+            Cluster.refuseOtherVersions(data);
             LaunchMode mode = LaunchMode.choose(home, data);
             if (mode.changesUser()) {
                 mode.changeOwner(lock.file()); // so that this user can lock it even after a start by root

@@ -1,5 +1,7 @@
 package dev.polyqueue.platform.database;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import dev.polyqueue.testing.NextMigration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -228,5 +230,60 @@ class SchemaIT {
             }
             return names;
         }
+    }
+
+    @Test
+    void aNewerSchemaIsRefusedAndNothingChanges() {
+        migrateToVersion2("ALTER TABLE queue ADD COLUMN note text");
+        List<Map<String, Object>> history = database.jdbc().queryForList("TABLE flyway_schema_history");
+
+        assertThatThrownBy(() -> migrate("db/migration", target))
+                .isInstanceOf(DatabaseSetupException.class)
+                .hasMessageContaining("has schema version 2, but this server needs version 1");
+        assertThat(database.jdbc().queryForList("TABLE flyway_schema_history")).isEqualTo(history);
+    }
+
+    @Test
+    void aNewerSchemaIsUsedOnlyIfItsMigrationAdmitsThisVersion() {
+        migrateToVersion2("INSERT INTO schema_compatibility VALUES ('2', '1')");
+        JdbcTemplate jdbc = database.jdbc();
+        jdbc.update("UPDATE flyway_schema_history SET checksum = 1 WHERE version IS NULL"); // a newer repeatable script
+        List<Map<String, Object>> history = jdbc.queryForList("TABLE flyway_schema_history");
+
+        migrate("db/migration", target);
+        assertThat(jdbc.queryForList("TABLE flyway_schema_history")).isEqualTo(history);
+
+        jdbc.update("UPDATE flyway_schema_history SET version = '10' WHERE version = '2'");
+        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 10");
+        jdbc.update("INSERT INTO schema_compatibility VALUES ('10', '2')");
+        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 10");
+    }
+
+    @Test
+    void aCompatibleMigrationDoesNotHideAnIncompatibleOneBeforeIt() {
+        new SchemaMigration(target, null)
+                .migrate(flyway("db/migration", target)
+                        .locations(
+                                "db/migration",
+                                NextMigration.location("2", "ALTER TABLE queue DROP COLUMN tags"),
+                                NextMigration.location("3", "INSERT INTO schema_compatibility VALUES ('3', '1')"))
+                        .load());
+
+        assertThatThrownBy(() -> migrate("db/migration", target)).hasMessageContaining("has schema version 3");
+    }
+
+    private void migrateToVersion2(String script) {
+        new SchemaMigration(target, null)
+                .migrate(flyway("db/migration", target)
+                        .locations("db/migration", NextMigration.location("2", script))
+                        .load());
+    }
+
+    /** The server would not wait for the restore of a table that it does not recognize. */
+    @Test
+    void theReloaderRecognizesEveryTable() throws SQLException {
+        assertThat(tables(TestPostgres.newDatabaseWithTables()))
+                .filteredOn(DatabaseReloader.ownTables().negate())
+                .containsExactly("flyway_schema_history");
     }
 }

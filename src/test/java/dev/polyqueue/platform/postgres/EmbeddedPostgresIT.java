@@ -1,5 +1,7 @@
 package dev.polyqueue.platform.postgres;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -33,6 +35,8 @@ class EmbeddedPostgresIT {
             execute(postgres, "CREATE TABLE kept AS SELECT 42 AS x");
             password = postgres.password();
         }
+        assertThat(directory.resolve("pg15").toFile().mkdir()) // does not matter once this version has data
+                .isTrue();
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start(directory)) {
             assertThat(query(postgres, "SELECT x FROM kept")).isEqualTo("42");
             assertThat(postgres.password()).isEqualTo(password).hasSize(32);
@@ -163,5 +167,16 @@ class EmbeddedPostgresIT {
 
     private static Connection connect(EmbeddedPostgres postgres) throws SQLException {
         return DriverManager.getConnection(postgres.url(), postgres.username(), postgres.password());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pg15", "pg99"})
+    void anotherMajorVersionsDataIsRefusedAndNothingIsCreatedBesideIt(String other) throws IOException {
+        Files.createDirectories(directory.resolve(other).resolve("data"));
+
+        assertThatThrownBy(() -> EmbeddedPostgres.start(directory).close())
+                .isInstanceOf(EmbeddedPostgresException.class)
+                .hasMessageContainingAll(other + " holds the data of PostgreSQL " + other.substring(2), "pg_dump");
+        assertThat(directory).isDirectoryNotContaining("glob:**/pg" + Binaries.major() + "*");
     }
 }

@@ -37,8 +37,8 @@ class DeadLetterRepository {
      * For each source, finds a message that is due, or else the next one that becomes due within {@code :lookAhead}. It
      * stops at the first one in each of these two spans, and locks nothing.
      *
-     * <p>For a FIFO queue, it checks the first message of each ready group, since MNS delivers no other.
-     * {@code last_sequence} saves that lookup for groups whose first message was never received.
+     * <p>For a FIFO queue, it checks the first message of each ready group, since MNS delivers no other. The
+     * condition on {@code last_sequence} selects an index without the groups whose first message was never received.
      */
     private static final String NEXT_DUE = MessageSql.expand("""
             SELECT source.position, min(due.visible_at) AS due_at
@@ -79,7 +79,7 @@ class DeadLetterRepository {
             ORDER BY receive_count, visible_at LIMIT :limit FOR UPDATE SKIP LOCKED
             """, INDEXED);
 
-    /** Locks the message groups of a FIFO queue whose first message is a due dead letter. No index knows these. */
+    /** Locks the message groups of a FIFO queue whose first message is a due dead letter. */
     private static final String LOCK_DUE_GROUPS = MessageSql.expand("""
             ${holdShard}
             SELECT message_group, first_sequence FROM fifo_message_group AS ready
@@ -110,7 +110,8 @@ class DeadLetterRepository {
 
     /** Reads messages of a standard queue, in the order in which they became due. */
     private static final String READ = """
-            SELECT message.*
+            SELECT message.bucket, message.visible_at, message.id, receive_count, first_received_at, sent_at, source,
+                   channel, attributes, body
             FROM unnest(:bucket::int4[], :visibleAt::int8[], :id::int8[]) AS key(bucket, visible_at, id)
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
@@ -122,7 +123,8 @@ class DeadLetterRepository {
 
     /** Reads messages of a FIFO queue, in the given order. */
     private static final String READ_FIFO = """
-            SELECT message.*
+            SELECT message.message_group, message.sequence, id, receive_count, first_received_at, sent_at, source,
+                   attributes, body
             FROM unnest(:messageGroup::text[], :sequence::int8[]) WITH ORDINALITY AS key(message_group, sequence, number)
             CROSS JOIN LATERAL (
               SELECT * FROM fifo_delivery
