@@ -21,31 +21,38 @@ class QueueMessageRepository {
 
     /** Locks all message groups of a FIFO queue in name order, like all other transactions, to avoid deadlocks. */
     private static final String LOCK_MESSAGE_GROUPS = """
-            SELECT message_group FROM fifo_message_group
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-            ORDER BY consumer_group_id, message_group
-            FOR UPDATE
-            """;
-
-    /** Applies the new delay to the messages that were never received. */
-    private static final String DELAY_WAITING = """
-            UPDATE fifo_delivery SET visible_at = sent_at + :delay
-            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count = 0
+            SELECT count(*) FROM (
+              SELECT 1 FROM fifo_message_group
+              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+              ORDER BY consumer_group_id, message_group FOR UPDATE) AS locked
             """;
 
     /**
-     * Sets each message group's {@code ready_at} to the time when its first message becomes visible. Empty groups keep
-     * their value. Like every change to a message group, it increments {@code version}.
+     * Applies the new delay to the messages that were never received. It leaves the backlog alone, which is visible
+     * under both delays.
+     */
+    private static final String DELAY_WAITING = """
+            UPDATE fifo_delivery SET visible_at = sent_at + :delay
+            WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND receive_count = 0
+              AND greatest(visible_at, sent_at + :delay) > :now
+            """;
+
+    /**
+     * Sets each message group's {@code ready_at} to the time when its first message becomes visible, unless the group
+     * is empty, or was ready and still is. Like every change to a message group, it increments {@code version}.
      */
     private static final String UPDATE_READY_TIMES = """
-            UPDATE fifo_message_group
-            SET version = version + 1, ready_at = coalesce((
-              SELECT fifo_delivery.visible_at FROM fifo_delivery
-              WHERE fifo_delivery.queue_id = :queueId AND fifo_delivery.consumer_group_id = fifo_message_group.consumer_group_id
-                AND fifo_delivery.message_group = fifo_message_group.message_group
-              ORDER BY fifo_delivery.sequence
-              LIMIT 1), fifo_message_group.ready_at)
-            WHERE fifo_message_group.queue_id = :queueId AND fifo_message_group.consumer_group_id = :consumerGroupId
+            WITH head AS MATERIALIZED (
+              SELECT known.ctid AS row_id, first.visible_at FROM fifo_message_group AS known
+              CROSS JOIN LATERAL (
+                SELECT visible_at FROM fifo_delivery
+                WHERE queue_id = :queueId AND consumer_group_id = known.consumer_group_id
+                  AND message_group = known.message_group AND sequence >= known.first_sequence
+                ORDER BY sequence LIMIT 1) AS first
+              WHERE known.queue_id = :queueId AND known.consumer_group_id = :consumerGroupId
+                AND greatest(known.ready_at, first.visible_at) > :now)
+            UPDATE fifo_message_group SET version = version + 1, ready_at = head.visible_at
+            FROM head WHERE fifo_message_group.queue_id = :queueId AND fifo_message_group.ctid = head.row_id
             """;
 
     private final JdbcClient jdbc;
@@ -68,10 +75,10 @@ class QueueMessageRepository {
     }
 
     /** Applies a new delay, counted from the send time, to the messages of a FIFO queue that were never received. */
-    void delayWaiting(Queue queue, Duration delay) {
+    void delayWaiting(Queue queue, Duration delay, long now) {
         on(queue, LOCK_MESSAGE_GROUPS).query(row -> {});
-        on(queue, DELAY_WAITING).param("delay", delay.toMillis()).update();
-        on(queue, UPDATE_READY_TIMES).update();
+        on(queue, DELAY_WAITING).param("delay", delay.toMillis()).param("now", now).update();
+        on(queue, UPDATE_READY_TIMES).param("now", now).update();
     }
 
     private StatementSpec on(Queue queue, String sql) {

@@ -134,7 +134,7 @@ public class QueueService {
         if (before.isFifo()
                 && before.key().provider().delaysFifoRetroactively()
                 && !delay.equals(before.settings().delay())) {
-            messages.delayWaiting(before, delay);
+            messages.delayWaiting(before, delay, now.toEpochMilli());
         }
         afterCommit(listener -> listener.changed(after));
         return after;

@@ -97,8 +97,8 @@ public class AccountService {
         return dueMessages.count(account, now, until);
     }
 
-    /** Removes all messages of an account whose retention period is over at the given time. */
-    public void removeExpired(String account, long now) {
-        dueMessages.removeExpired(account, now);
+    /** Removes a limited number of an account's messages that have expired by the given time, and returns how many. */
+    public int removeExpired(String account, long now) {
+        return dueMessages.removeExpired(account, now);
     }
 }

@@ -83,8 +83,8 @@ public final class AccountTime {
             Futures.await(pushes.fastForward(account, until, maxWait, executor));
             clocks.skipTo(account, until);
             moveDueDeadLetters(account); // before expiry: the target may retain them longer
-            if (due.expired() > 0) {
-                update(() -> accounts.removeExpired(account, until));
+            for (boolean more = due.expired() > 0; more; ) {
+                more = query(() -> accounts.removeExpired(account, until)) > 0;
             }
             clocks.advanceTo(account, until); // only now are the receivers woken
             Futures.await(receivers.serve(account));

@@ -27,6 +27,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 class DueMessageRepository {
 
+    private static final int MAX_PER_STEP = 1_000;
+
     /**
      * Counts the messages that become visible by {@code :until} without expiring, and those that have expired by then.
      * Each consumer group is looked up in only one table, depending on whether its queue is FIFO.
@@ -46,7 +48,7 @@ class DueMessageRepository {
             """);
 
     /**
-     * Deletes the expired messages of standard queues, and returns their IDs by queue. Skips messages that another
+     * Deletes some expired messages of standard queues, and returns their IDs by queue. Skips messages that another
      * transaction has locked. The inner query finds and locks the rows, and the DELETE addresses them by {@code ctid},
      * their physical position.
      */
@@ -59,13 +61,14 @@ class DueMessageRepository {
                   SELECT ctid AS row_id FROM delivery
                   WHERE ${inShard(queue_id)}
                     AND NOT kept.fifo AND consumer_group_id = kept.consumer_group_id AND sent_at <= :now - kept.retention
-                  FOR UPDATE SKIP LOCKED) AS expired))
+                  LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
+                LIMIT :limit))
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
 
     /**
-     * Locks the FIFO message groups that contain an expired message. Locks them in name order, like all other
+     * Locks some FIFO message groups that contain an expired message. Locks them in name order, like all other
      * transactions, to avoid deadlocks.
      */
     private static final String LOCK_EXPIRED_GROUPS = CitusSql.expand("""
@@ -78,11 +81,12 @@ class DueMessageRepository {
                   SELECT true FROM fifo_delivery
                   WHERE ${inShard(queue_id)} AND consumer_group_id = candidate.consumer_group_id
                     AND message_group = candidate.message_group AND sent_at <= :now - kept.retention LIMIT 1)
-              ORDER BY message_group FOR UPDATE) AS locked
+              ORDER BY message_group LIMIT :limit FOR UPDATE) AS locked
+            LIMIT :limit
             """);
 
     /**
-     * Deletes the expired messages of the message groups that {@link #LOCK_EXPIRED_GROUPS} has locked, and returns
+     * Deletes some expired messages of the message groups that {@link #LOCK_EXPIRED_GROUPS} has locked, and returns
      * their IDs by queue.
      */
     private static final String REMOVE_EXPIRED_FIFO = CitusSql.expand("""
@@ -95,7 +99,8 @@ class DueMessageRepository {
                   SELECT ctid AS row_id FROM fifo_delivery
                   WHERE ${inShard(queue_id)} AND consumer_group_id = locked.consumer_group_id
                     AND message_group = locked.message_group AND sent_at <= locked.expired_until
-                  FOR UPDATE) AS expired))
+                  ORDER BY sequence LIMIT :limit FOR UPDATE) AS expired
+                LIMIT :limit))
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
@@ -145,13 +150,14 @@ class DueMessageRepository {
                         (sum, due) -> new Due(sum.visible() + due.visible(), sum.expired() + due.expired()));
     }
 
-    void removeExpired(String account, long now) {
+    /** Removes a limited number of expired messages, and returns how many. */
+    int removeExpired(String account, long now) {
         List<Expired> removed = new ArrayList<>();
         for (Shard<AccountConsumerGroup> shard : shardsOf(account)) {
-            removed.addAll(sql(REMOVE_EXPIRED, shard, now)
+            removed.addAll(sql(REMOVE_EXPIRED, shard, now).param("limit", MAX_PER_STEP)
                     .query((row, n) -> Expired.of(row))
                     .list());
-            List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now)
+            List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now).param("limit", MAX_PER_STEP)
                     .query((row, n) -> new Locked(
                             new MessageGroupKey(
                                     row.getLong("queue_id"),
@@ -164,13 +170,14 @@ class DueMessageRepository {
                 removed.addAll(shard.sql(jdbc, REMOVE_EXPIRED_FIFO)
                         .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
                         .param("messageGroup", texts(groups, MessageGroupKey::name))
-                        .param("expiredUntil", longs(locked, Locked::expiredUntil))
+                        .param("expiredUntil", longs(locked, Locked::expiredUntil)).param("limit", MAX_PER_STEP)
                         .query((row, n) -> Expired.of(row))
                         .list());
                 messageGroups.updateHeads(groups, now);
             }
         }
         commitOrder.afterCommit(() -> removed.forEach(queue -> observer.expired(queue.queueId(), queue.ids())));
+        return removed.stream().mapToInt(queue -> queue.ids().size()).sum();
     }
 
     private List<Shard<AccountConsumerGroup>> shardsOf(String account) {

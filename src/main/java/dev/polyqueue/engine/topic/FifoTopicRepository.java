@@ -25,8 +25,6 @@ public class FifoTopicRepository {
      */
     public static final String USE_EXPIRY_INDEX = "expires_at > 0";
 
-    private static final int MAX_PER_STEP = 1_000;
-
     /**
      * Advances the topic's sequence by {@code :count}, or to {@code :atLeast} if that is higher, and returns the last
      * number taken. Creates the row if there is none. The row lock makes publishers to a topic run one after another.
@@ -148,11 +146,11 @@ public class FifoTopicRepository {
     /**
      * Deletes a limited number of IDs that have expired by the given time in epoch milliseconds, and returns how many.
      */
-    int deleteExpired(long topicId, long until) {
+    int deleteExpired(long topicId, long until, int limit) {
         return Shard.of(topicId, List.of())
                 .sql(jdbc, DELETE_EXPIRED)
                 .param("until", until)
-                .param("limit", MAX_PER_STEP)
+                .param("limit", limit)
                 .update();
     }
 

@@ -26,6 +26,7 @@ import org.springframework.stereotype.Service;
 class FifoTopicService {
 
     private static final long DEDUPLICATION_MILLIS = 300_000;
+    private static final int MAX_PER_STEP = 1_000;
 
     /**
      * How long a sequence must be idle before it is deleted. A new sequence starts at a new unique ID, and after this
@@ -115,24 +116,22 @@ class FifoTopicService {
         }
         Set<Long> existing = Set.copyOf(transactions.call(pushes::topics));
         return shardRunner
-                .maintain(
-                        sequences,
-                        Sequence::topicId,
-                        shard -> shard.rows().stream()
-                                .map(sequence -> removeExpired(sequence, existing.contains(sequence.topicId())))
-                                .toList())
+                .maintain(sequences, Sequence::topicId, shard -> List.of(removeExpired(shard.rows(), existing)))
                 .values()
                 .stream()
                 .mapToInt(Integer::intValue)
                 .sum();
     }
 
-    private int removeExpired(Sequence sequence, boolean topicExists) {
-        int removed = repository.deleteExpired(
-                sequence.topicId(), topicExists ? clocks.times().earliest() : Long.MAX_VALUE);
-        if (UniqueIdGenerator.millisOf(sequence.last()) + IDLE_MILLIS
-                < clocks.service().now()) {
-            repository.deleteSequence(sequence);
+    private int removeExpired(List<Sequence> sequences, Set<Long> existingTopics) {
+        int removed = 0;
+        for (int i = 0; i < sequences.size() && removed < MAX_PER_STEP; i++) {
+            Sequence sequence = sequences.get(i);
+            long until = existingTopics.contains(sequence.topicId()) ? clocks.times().earliest() : Long.MAX_VALUE;
+            removed += repository.deleteExpired(sequence.topicId(), until, MAX_PER_STEP - removed);
+            if (UniqueIdGenerator.millisOf(sequence.last()) + IDLE_MILLIS < clocks.service().now()) {
+                repository.deleteSequence(sequence);
+            }
         }
         return removed;
     }

@@ -97,7 +97,7 @@ class PushRepositoryIT {
                 VALUES (%1$d, '', 'first', 1, 1, 1), (%1$d, '', 'second', 2, 2, 2)""".formatted(topic));
 
         try (HeldLock other = HeldLock.on(DATABASE, "topic_deduplication" + ofTopic + " AND deduplication = 'first'")) {
-            assertThat(fifoTopics.deleteExpired(topic, NOW)).isOne();
+            assertThat(fifoTopics.deleteExpired(topic, NOW, 10)).isOne();
         }
     }
 

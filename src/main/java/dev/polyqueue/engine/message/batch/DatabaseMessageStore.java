@@ -1,5 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -16,6 +18,7 @@ import dev.polyqueue.engine.message.fifo.ReceiveAttemptStore;
 import dev.polyqueue.engine.message.search.MessageQueryService;
 import dev.polyqueue.engine.message.search.NextVisibleFinder;
 import dev.polyqueue.engine.message.standard.DeliveryRepository;
+import dev.polyqueue.engine.message.standard.DeliveryRepository.PurgeStep;
 import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
 import dev.polyqueue.engine.message.store.Attempt;
 import dev.polyqueue.engine.message.store.ClaimRequest;
@@ -49,6 +52,9 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
      * throttled.
      */
     private static final int CLAIM_ATTEMPTS = 100;
+
+    /** Bounds the memory for the result of a purge. */
+    private static final int MAX_PURGED_IDS = 100_000;
 
     private static final Executor RETRY_PAUSE =
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
@@ -164,7 +170,30 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     @Override
     public CompletableFuture<List<Long>> purge(
             Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return longTransactions.submit(() -> deliveries.purge(queue, consumerGroups, channels));
+        CompletableFuture<List<Long>> purged = new CompletableFuture<>();
+        purgeInSteps(() -> deliveries.purgeSome(queue, consumerGroups, channels), new TreeSet<>(), purged);
+        return purged;
+    }
+
+    /** Gives each step its own transaction, and collects the latest IDs. */
+    private void purgeInSteps(Supplier<PurgeStep> next, NavigableSet<Long> ids, CompletableFuture<List<Long>> purged) {
+        var unused = longTransactions
+                .submit(next)
+                .thenAccept(step -> {
+                    ids.addAll(step.ids());
+                    while (ids.size() > MAX_PURGED_IDS) {
+                        ids.pollFirst();
+                    }
+                    if (step.last()) {
+                        purged.complete(List.copyOf(ids));
+                    } else {
+                        purgeInSteps(next, ids, purged);
+                    }
+                })
+                .exceptionally(failure -> {
+                    purged.completeExceptionally(failure);
+                    return null;
+                });
     }
 
     @Override

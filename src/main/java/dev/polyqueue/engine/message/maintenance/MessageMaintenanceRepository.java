@@ -49,7 +49,7 @@ class MessageMaintenanceRepository {
             """, Map.of("never", Integer.MAX_VALUE));
 
     /**
-     * Deletes expired messages from each bucket of each standard queue. No index has the time of sending, so it finds
+     * Deletes some expired messages from the buckets of standard queues. No index has the time of sending, so it finds
      * only messages that have been <em>visible</em> for the whole retention period. Claims and counts ignore other
      * expired messages until then.
      *
@@ -69,7 +69,8 @@ class MessageMaintenanceRepository {
                   WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id AND bucket = used.bucket
                     AND visible_at <= kept.now - kept.retention
                     AND NOT (receive_count >= kept.dead_letter_after AND visible_at < sent_at + kept.retention)
-                  ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired))
+                  ORDER BY visible_at, id LIMIT :limit FOR UPDATE SKIP LOCKED) AS expired
+                LIMIT :limit))
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """);
@@ -101,22 +102,35 @@ class MessageMaintenanceRepository {
                  ORDER BY ready_at LIMIT :limit)) AS expired
               ORDER BY expired.consumer_group_id, expired.message_group) AS wanted
             CROSS JOIN LATERAL (
-              SELECT consumer_group_id, message_group FROM fifo_message_group
+              SELECT consumer_group_id, message_group, first_sequence FROM fifo_message_group
               WHERE ${inShard(queue_id)} AND consumer_group_id = wanted.consumer_group_id
                 AND message_group = wanted.message_group
               ORDER BY version DESC LIMIT 1 FOR UPDATE SKIP LOCKED) AS locked
             LIMIT :limit
             """);
 
-    /** Deletes the expired messages of a locked message group. Like {@link #EXPIRED}, it leaves dead letters. */
+    /**
+     * Deletes those of a locked message group's first messages that have expired. Like {@link #EXPIRED}, it leaves dead
+     * letters.
+     */
     private static final String EXPIRED_FIFO = """
             WITH gone AS (
               DELETE FROM fifo_delivery
-              WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+              WHERE queue_id = :queueId AND ctid = ANY (ARRAY(
+                  SELECT ctid FROM fifo_delivery
+                  WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND message_group = :messageGroup
+                    AND sequence >= :firstSequence
+                  ORDER BY sequence LIMIT :limit))
                 AND sent_at <= :expiredUntil
                 AND NOT (receive_count >= :deadLetterAfter AND visible_at < sent_at + :retention)
               RETURNING queue_id, id)
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
+            """;
+
+    private static final String HAS_MESSAGES = """
+            SELECT EXISTS (SELECT 1 FROM fifo_delivery
+                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                             AND message_group = :messageGroup AND sequence >= :firstSequence)
             """;
 
     /** Deletes the rows of message groups that became empty between two times. */
@@ -127,7 +141,8 @@ class MessageMaintenanceRepository {
                 SELECT ctid AS row_id FROM fifo_message_group
                 WHERE ${inShard(queue_id)} AND consumer_group_id = kept.consumer_group_id
                   AND ready_at > ${emptySince(:from)} AND ready_at <= ${emptySince(:until)} AND ${isEmpty(ready_at)}
-                ORDER BY ready_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS empty))
+                ORDER BY ready_at LIMIT :limit FOR UPDATE SKIP LOCKED) AS empty
+              LIMIT :limit))
             """);
 
     private static final String QUEUES_WITH_DISCARDED =
@@ -212,25 +227,32 @@ class MessageMaintenanceRepository {
             """);
 
     /**
-     * Deletes the payloads of a queue that none of its consumer groups has a delivery for. No index finds a delivery by
-     * ID alone, so {@code EXCEPT} compares the two sets and reads each table once. {@code OFFSET 0} keeps the planner
-     * from merging the subquery into a join, so it reads each consumer group by the primary key.
+     * Checks the next page of a queue's payloads, and deletes those that no delivery refers to. {@code body IS NULL}
+     * selects the index {@code delivery_shared}.
      */
     private static final String SETTLED_PAYLOADS = """
-            DELETE FROM payload WHERE queue_id = :queueId AND id = ANY (ARRAY(
-              SELECT id FROM payload WHERE queue_id = :queueId
-              EXCEPT
-              SELECT kept.id FROM active_consumer_group AS active
-              CROSS JOIN LATERAL (
-                SELECT id FROM delivery WHERE queue_id = :queueId AND consumer_group_id = active.consumer_group_id
-                OFFSET 0) AS kept
-              WHERE active.queue_id = :queueId))
+            WITH page AS MATERIALIZED (
+              SELECT id, (SELECT true FROM delivery
+                          WHERE queue_id = :queueId AND delivery.id = payload.id AND body IS NULL LIMIT 1) AS needed
+              FROM payload WHERE queue_id = :queueId AND id > :after ORDER BY id LIMIT :limit),
+            gone AS (
+              DELETE FROM payload WHERE queue_id = :queueId AND id = ANY (ARRAY(SELECT id FROM page WHERE needed IS NULL)))
+            SELECT count(*) AS checked, max(id) AS last, (SELECT max(id) FROM payload WHERE queue_id = :queueId) AS newest
+            FROM page
             """;
+
+    /**
+     * A page of payloads that was checked.
+     *
+     * @param last where the next page begins
+     * @param newest the ID of the queue's newest payload
+     */
+    record CheckedPayloads(int count, long last, long newest) {}
 
     /** Messages of a queue that were deleted. */
     record Expired(long queueId, List<Long> ids) {}
 
-    record LockedMessageGroup(MaintainedConsumerGroup consumerGroup, MessageGroupKey key) {}
+    record LockedMessageGroup(MaintainedConsumerGroup consumerGroup, MessageGroupKey key, long firstSequence) {}
 
     /** A consumer group that was purged or deleted. */
     record Discarded(int consumerGroupId, long queueId) {}
@@ -278,7 +300,7 @@ class MessageMaintenanceRepository {
                 .query((row, n) -> {
                     MaintainedConsumerGroup owner = Objects.requireNonNull(byId.get(row.getInt("consumer_group_id")));
                     return new LockedMessageGroup(
-                            owner, new MessageGroupKey(owner.queueId(), owner.id(), row.getString("message_group")));
+                            owner, new MessageGroupKey(owner.queueId(), owner.id(), row.getString("message_group")), row.getLong("first_sequence"));
                 })
                 .list();
     }
@@ -290,8 +312,11 @@ class MessageMaintenanceRepository {
                 .param("retention", longs(shard.rows(), MaintainedConsumerGroup::retention));
     }
 
-    /** @param now the time of its account */
-    List<Expired> deleteExpired(LockedMessageGroup group, long now) {
+    /**
+     * @param now the time of its account
+     * @param limit how many of the group's first messages to check
+     */
+    List<Expired> deleteExpired(LockedMessageGroup group, long now, int limit) {
         MaintainedConsumerGroup owner = group.consumerGroup();
         return expired(jdbc.sql(EXPIRED_FIFO)
                 .param("queueId", owner.queueId())
@@ -299,7 +324,19 @@ class MessageMaintenanceRepository {
                 .param("messageGroup", group.key().name())
                 .param("expiredUntil", now - owner.retention())
                 .param("retention", owner.retention())
-                .param("deadLetterAfter", owner.deadLetterAfter()));
+                .param("deadLetterAfter", owner.deadLetterAfter())
+                .param("firstSequence", group.firstSequence())
+                .param("limit", limit));
+    }
+
+    boolean hasMessages(LockedMessageGroup group) {
+        return jdbc.sql(HAS_MESSAGES)
+                .param("queueId", group.key().queueId())
+                .param("consumerGroupId", group.key().consumerGroupId())
+                .param("messageGroup", group.key().name())
+                .param("firstSequence", group.firstSequence())
+                .query(Boolean.class)
+                .single();
     }
 
     private static List<Expired> expired(StatementSpec statement) {
@@ -396,7 +433,12 @@ class MessageMaintenanceRepository {
                 .list();
     }
 
-    int deleteSettledPayloads(long queueId) {
-        return jdbc.sql(SETTLED_PAYLOADS).param("queueId", queueId).update();
+    CheckedPayloads deleteSettledPayloads(long queueId, long afterId) {
+        return jdbc.sql(SETTLED_PAYLOADS)
+                .param("queueId", queueId)
+                .param("after", afterId)
+                .param("limit", ROWS)
+                .query((row, n) -> new CheckedPayloads(row.getInt("checked"), row.getLong("last"), row.getLong("newest")))
+                .single();
     }
 }

@@ -1,10 +1,13 @@
 package dev.polyqueue.engine.message.maintenance;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.citus.ShardRunner.Results;
 import dev.polyqueue.engine.message.MessageObserver;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository;
+import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.CheckedPayloads;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Expired;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.LockedMessageGroup;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceRepository.Move;
@@ -45,7 +48,14 @@ public class MessageMaintenanceService {
     private volatile long fifoStateRemovedUntil;
 
     private volatile Move lastMove = BEFORE_ALL_MOVES;
-    private volatile long lastPayloadQueue;
+
+    /** The queue and the ID of the last payload that was checked. The ID is null after a queue's last page. */
+    private long payloadQueue;
+
+    private @Nullable Long lastPayload;
+
+    /** Where the pass over a queue's payloads ends, so that a fast producer cannot keep it there. */
+    private long endOfPass;
 
     MessageMaintenanceService(
             MessageMaintenanceRepository repository,
@@ -82,8 +92,16 @@ public class MessageMaintenanceService {
         List<Expired> expired = new ArrayList<>();
         for (LockedMessageGroup group : repository.lockGroupsWithExpired(shard, times)) {
             long now = times.of(group.consumerGroup().account());
-            expired.addAll(repository.deleteExpired(group, now));
-            messageGroups.updateHeads(List.of(group.key()), now);
+            int limit = MessageMaintenanceRepository.ROWS - count(expired);
+            if (limit == 0) {
+                break;
+            }
+            List<Expired> removed = repository.deleteExpired(group, now, limit);
+            expired.addAll(removed);
+            // A group with a new first message normally counts as ready from now on, so the next step would miss it
+            boolean unfinished = count(removed) == limit && repository.hasMessages(group);
+            messageGroups.updateHeads(
+                    List.of(group.key()), unfinished ? now - group.consumerGroup().retention() : now);
         }
         return expired;
     }
@@ -93,6 +111,10 @@ public class MessageMaintenanceService {
         if (!expired.isEmpty()) {
             commitOrder.afterCommit(() -> expired.forEach(queue -> observer.expired(queue.queueId(), queue.ids())));
         }
+        return count(expired);
+    }
+
+    private static int count(List<Expired> expired) {
         return expired.stream().mapToInt(queue -> queue.ids().size()).sum();
     }
 
@@ -145,24 +167,41 @@ public class MessageMaintenanceService {
                 shard -> shard.rows().stream().map(repository::deleteIfOutdated).toList()));
     }
 
-    /** Goes on to the next queue with shared payloads, and removes those that no consumer group needs any more. */
-    public int removeSettledPayloads() {
-        long last = lastPayloadQueue;
-        Optional<Long> next = shardRunner
+    /**
+     * Checks the next page of shared payloads, and removes those that no consumer group needs any more.
+     *
+     * @return the number of checked payloads; 0 after the last page of the last queue
+     */
+    public synchronized int removeSettledPayloads() {
+        if (lastPayload == null) {
+            long finished = payloadQueue;
+            payloadQueue = shardRunner
+                    .maintain(
+                            consumerGroups(false),
+                            MaintainedConsumerGroup::queueId,
+                            shard -> repository.nextQueueWithPayloads(shard, finished))
+                    .values()
+                    .stream()
+                    .min(Long::compare)
+                    .orElse(0L);
+            if (payloadQueue == 0) {
+                return 0;
+            }
+        }
+        long queueId = payloadQueue;
+        long after = Objects.requireNonNullElse(lastPayload, 0L);
+        List<CheckedPayloads> page = shardRunner
                 .maintain(
-                        consumerGroups(false),
-                        MaintainedConsumerGroup::queueId,
-                        shard -> repository.nextQueueWithPayloads(shard, last))
-                .values()
-                .stream()
-                .min(Long::compare);
-        lastPayloadQueue = next.orElse(0L);
-        return sum(shardRunner.maintain(
-                next.stream().toList(),
-                Long::longValue,
-                shard -> shard.rows().stream()
-                        .map(repository::deleteSettledPayloads)
-                        .toList()));
+                        List.of(queueId),
+                        Long::longValue,
+                        shard -> List.of(repository.deleteSettledPayloads(queueId, after)))
+                .values();
+        int checked = page.isEmpty() ? 0 : page.get(0).count();
+        if (lastPayload == null && checked > 0) {
+            endOfPass = page.get(0).newest();
+        }
+        lastPayload = checked > 0 && page.get(0).last() < endOfPass ? page.get(0).last() : null;
+        return checked;
     }
 
     private List<MaintainedConsumerGroup> consumerGroups(boolean fifo) {

@@ -68,14 +68,17 @@ class MessageQueryRepository {
             GROUP BY waiting.position
             """);
 
-    /** Lists the channels of a consumer group, by reading the first unexpired message of each bucket. */
+    /**
+     * Lists the channels of a consumer group, by reading the first unexpired message of each bucket. Here and in
+     * {@link #PEEK}, the lower bound on {@code visible_at} lets the index skip an expired backlog.
+     */
     private static final String CHANNELS = MessageSql.expand("""
             SELECT next.channel
             FROM ${allBuckets(queue_id = :queueId AND consumer_group_id = :consumerGroupId)} AS used
             CROSS JOIN LATERAL (
               SELECT channel FROM delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket
-                AND sent_at > :sentAfter
+                AND visible_at > :sentAfter AND sent_at > :sentAfter
               ORDER BY visible_at, id LIMIT 1) AS next
             WHERE next.channel IS NOT NULL ORDER BY next.channel
             """);
@@ -92,7 +95,7 @@ class MessageQueryRepository {
             CROSS JOIN LATERAL (
               SELECT * FROM delivery
               WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId AND bucket = used.bucket
-                AND visible_at <= :now AND sent_at > :sentAfter
+                AND visible_at > :sentAfter AND visible_at <= :now AND sent_at > :sentAfter
                 AND coalesce(${bytesOf(delivery)},
                              (SELECT ${bytesOf(payload)} FROM payload WHERE queue_id = :queueId AND id = delivery.id))
                     <= :maxMessageBytes

@@ -239,19 +239,25 @@ public class DeliveryRepository {
             FROM removed
             """);
 
-    /** Bounds the memory for the result of a purge. */
-    private static final int MAX_PURGED_IDS = 100_000;
+    private static final int MAX_PURGED_PER_STEP = 1_000;
 
-    /** Deletes each given channel from each given consumer group. Channels can share a bucket, so names count too. */
+    /**
+     * Deletes some deliveries of the given channels from the given consumer groups. Channels can share a bucket, so
+     * names count too. It misses a delivery that a consumer moves meanwhile, so it also says how many it has found.
+     */
     private static final String PURGE_CHANNEL = MessageSql.expand("""
-            WITH purged AS (
-              DELETE FROM delivery
-              USING unnest(:consumerGroupId::int4[]) AS consumer_group(consumer_group_id),
-                    unnest(:bucket::int4[], :channel::text[]) AS channel(bucket, name)
-              WHERE ${inPartition(delivery.queue_id)} AND delivery.consumer_group_id = consumer_group.consumer_group_id
-                AND delivery.bucket = channel.bucket AND delivery.channel = channel.name
-              RETURNING delivery.id)
-            SELECT id FROM (SELECT DISTINCT id FROM purged ORDER BY id DESC LIMIT :limit) AS latest ORDER BY id
+            WITH found AS MATERIALIZED (
+              SELECT next.row_id
+              FROM unnest(:consumerGroupId::int4[]) AS consumer_group(id),
+                   unnest(:bucket::int4[], :channel::text[]) AS wanted(bucket, name),
+                   LATERAL (SELECT ctid AS row_id FROM delivery
+                            WHERE ${inPartition(queue_id)} AND consumer_group_id = consumer_group.id
+                              AND bucket = wanted.bucket AND channel = wanted.name
+                            LIMIT :limit) AS next
+              LIMIT :limit),
+            purged AS (
+              DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(TABLE found)) RETURNING id)
+            SELECT (SELECT count(*) FROM found) AS found, ARRAY(TABLE purged) AS ids
             """);
 
     /** Lists the channel buckets of each consumer group that have a visible delivery. */
@@ -266,6 +272,14 @@ public class DeliveryRepository {
                 AND visible_at <= wanted.now
               LIMIT 1) AS visible
             """);
+
+    /**
+     * The result of one step of a channel's purge.
+     *
+     * @param ids of the deleted deliveries
+     * @param last whether no delivery is left
+     */
+    public record PurgeStep(List<Long> ids, boolean last) {}
 
     /** The content of a message that went to several consumer groups, which is stored once. */
     record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
@@ -486,16 +500,21 @@ public class DeliveryRepository {
         }
     }
 
-    /** Deletes the deliveries of the given channels from the given consumer groups; returns the latest IDs. */
-    public List<Long> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+    /** Deletes some deliveries of the given channels from the given consumer groups. */
+    public PurgeStep purgeSome(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        List<Channel> distinct = channels.stream().distinct().toList();
         return QueuePartition.of(queue.id(), List.of())
                 .sql(jdbc, PURGE_CHANNEL)
                 .param("consumerGroupId", ints(consumerGroups, ConsumerGroup::id))
-                .param("bucket", ints(channels, Channel::bucket))
-                .param("channel", texts(channels, Channel::name))
-                .param("limit", MAX_PURGED_IDS)
-                .query((row, n) -> row.getLong("id"))
-                .list();
+                .param("bucket", ints(distinct, Channel::bucket))
+                .param("channel", texts(distinct, Channel::name))
+                .param("limit", MAX_PURGED_PER_STEP)
+                .query((row, n) -> {
+                    List<Long> ids = List.of((Long[]) row.getArray("ids").getArray());
+                    int found = row.getInt("found");
+                    return new PurgeStep(ids, found == ids.size() && found < MAX_PURGED_PER_STEP);
+                })
+                .single();
     }
 
     /** Returns the channel buckets that have a visible delivery, by consumer group ID. */
