@@ -2,6 +2,7 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.engine.account.Account;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.yaml.JsonSize;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The body of a console request that declares or changes one queue, consumer group, topic or subscription. It has the
@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class RequestDeclaration {
 
-    /** The same bound as for a queue file in a request. Suggestions for unknown keys take time in their length. */
+    /** The same bound as for a queue file in a request. */
     private static final int MAX_CHARS = 1 << 20;
 
     private static final Location BODY = Location.of("body");
@@ -29,7 +29,7 @@ public final class RequestDeclaration {
 
     /** @throws InvalidRequestException if the body is too large */
     public RequestDeclaration(Map<String, ?> body) {
-        if (JsonMapper.shared().writeValueAsString(body).length() > MAX_CHARS) {
+        if (JsonSize.writeAtMost(MAX_CHARS, body) == null) {
             throw new InvalidRequestException("The body must not be longer than " + MAX_CHARS + " characters");
         }
         body.forEach((key, value) -> fields.put(key, value == null ? "" : value));

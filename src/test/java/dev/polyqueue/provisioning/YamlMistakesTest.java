@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,7 @@ class YamlMistakesTest {
             sqs: {queues: orders}         | q.yaml:1:15: queues must be a list, not "orders"
             sqs: {queues: [orders]}       | q.yaml:1:16: an SQS queue must be a mapping, not "orders"
             sqs: &a {queues: [*a]}        | q.yaml:1:6: this alias refers to itself
+            %TAG !e! !a\\n---\\nsqs: {}    | q.yaml: %TAG directives are not supported
             sqs: {[a]: b}                 | q.yaml:1:7: a key must be a single value
             """)
     void malformedQueueFilesAreReportedWithThePosition(String text, String mistake) {
@@ -115,6 +118,65 @@ class YamlMistakesTest {
         }
         assertThat(QueueFileFixture.mistakes(file("sqs: {queues: [{name: a, Policy: {" + policy + "}}]}")))
                 .containsExactly("q.yaml: the aliases in the file expand to too much data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'\"%s\"', \\a", "!%s a, xxxxxx"})
+    void aliasesCountAtTheirSizeInJson(String value, String sixCharacters) {
+        String policy = "a: &a " + value.formatted(sixCharacters.repeat(50_000)) + ", b: [" + "*a,".repeat(30) + "]";
+
+        assertThat(QueueFileFixture.mistakes(file("sqs: {queues: [{name: a, Policy: {" + policy + "}}]}")))
+                .containsExactly("q.yaml: the aliases in the file expand to too much data");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sqs: {queues: [{name: a, Policy: %s}]}",
+                "sns: {topics: [{name: a, Policy: %s}]}",
+                "lambda: {functions: [{name: f, endpoint: '', triggers: [{queue: a, FilterCriteria: {Filters: [{Pattern: %s}]}}]}]}"
+            })
+    void aMappingBecomesJsonOnlyUpToALimit(String text) {
+        String mapping = "{a: &a " + "x".repeat(100_000) + ", b: [" + "*a,".repeat(20) + "]}";
+
+        assertThat(QueueFileFixture.mistakes(file(text.formatted(mapping))))
+                .singleElement()
+                .asString()
+                .endsWith("is too large or nested too deeply");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            q.yaml | sqs: {queues: [%s]}       | {name: LONG}
+            q.yaml | sqs: {queues: [%s]}       | {name: a, LONG: b}
+            q.yaml | sns: {topics: [%s]}       | {name: LONG}
+            q.yaml | mns: {queues: [%s]}       | {name: a, region: LONG}
+            q.yaml | oci: {queues: [%s]}       | LONG
+            q.yaml | lambda: {functions: [%s]} | {name: LONG}
+            q.yaml | sqs: {%s}                 | LONG: b
+            e.conf | queues {%s}               | q# {delay = LONG}
+            """)
+    void mistakesAreShortenedAndCapped(String name, String text, String mistake) {
+        String repeated = IntStream.range(0, 150)
+                .mapToObj(n -> mistake.replace("#", Integer.toString(n)).replace("LONG", "x".repeat(1_010)))
+                .collect(Collectors.joining(",\n "));
+        Path file = QueueFileFixture.file(folder, name, text.formatted(repeated));
+
+        List<String> mistakes = QueueFileFixture.mistakes(file);
+
+        assertThat(mistakes).hasSize(101).allMatch(line -> line.length() < 1_020);
+        assertThat(mistakes.get(100)).endsWith(": only the first 100 problems are listed");
+        assertThatThrownBy(() -> QueueFileFixture.read(file.toString())).hasMessageContaining("more than 100 errors");
+    }
+
+    @Test
+    void anInvalidRegionIsNotPassedOnToSubscriptions() {
+        String topic = "{name: a, region: " + "x".repeat(5_000) + ", subscriptions: [{queue: a}, {function: b}]}";
+
+        assertThat(QueueFileFixture.mistakes(file("sns: {topics: [" + topic + "]}")))
+                .singleElement()
+                .asString()
+                .contains("region must consist of");
     }
 
     @Test

@@ -3,13 +3,22 @@ package dev.polyqueue.platform.yaml;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Collects all mistakes in files, so that the user can fix them in one go. */
+/**
+ * Collects the mistakes in files, so that the user can fix them in one go. A file can repeat a long value in thousands
+ * of mistakes, so only the first ones are kept, and long texts are shortened.
+ */
 public final class Problems {
+
+    private static final int MAX_LISTED = 100;
+    private static final int MAX_TEXT_LENGTH = 1_000;
+    private static final int MAX_QUOTED_LENGTH = 200;
 
     private record Problem(Location location, String text) implements Comparable<Problem> {
 
@@ -20,13 +29,28 @@ public final class Problems {
         }
     }
 
-    private final Set<Problem> found = new TreeSet<>();
+    /** Has room for one more than is listed, which shows where the list was cut off. */
+    private final NavigableSet<Problem> found = new TreeSet<>();
+
     private int count;
 
     /** @param text what is wrong and how to fix it, without a full stop */
     public void add(Location location, String text) {
-        found.add(new Problem(location, text));
+        found.add(new Problem(location, shorten(text)));
+        if (found.size() > MAX_LISTED + 1) {
+            found.pollLast();
+        }
         count++;
+    }
+
+    /** Shortens a problem's text. The middle is left out, because the reason often follows a quoted value. */
+    public static String shorten(String text) {
+        return StringUtils.abbreviateMiddle(text, "...", MAX_TEXT_LENGTH);
+    }
+
+    /** Shortens a value before it goes into a problem's text, so that it is not copied in full. */
+    public static String excerpt(String value) {
+        return StringUtils.abbreviateMiddle(value, "...", MAX_QUOTED_LENGTH);
     }
 
     /**
@@ -85,20 +109,28 @@ public final class Problems {
      */
     public void throwIfAny(String setting, String files) {
         if (!found.isEmpty()) {
-            throw new InvalidSettingException(setting + ": " + found.size()
+            String number = found.size() > MAX_LISTED ? "more than " + MAX_LISTED : Integer.toString(found.size());
+            throw new InvalidSettingException(setting + ": " + number
                     + (found.size() == 1 ? " error in " : " errors in ") + files + ":\n" + String.join("\n", lines()));
         }
     }
 
     /** One line per problem, {@code location: text}, sorted by location. */
     public List<String> lines() {
-        return found.stream()
-                .map(problem -> problem.location() + ": " + problem.text())
+        return listed().map(problem -> problem.location() + ": " + problem.text())
                 .toList();
     }
 
     /** The problems without their locations, for input that is not a file. */
     public List<String> texts() {
-        return found.stream().map(Problem::text).toList();
+        return listed().map(Problem::text).toList();
+    }
+
+    private Stream<Problem> listed() {
+        if (found.size() <= MAX_LISTED) {
+            return found.stream();
+        }
+        Problem rest = new Problem(found.last().location(), "only the first " + MAX_LISTED + " problems are listed");
+        return Stream.concat(found.stream().limit(MAX_LISTED), Stream.of(rest));
     }
 }

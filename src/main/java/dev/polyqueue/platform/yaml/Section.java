@@ -59,11 +59,12 @@ public final class Section {
      * @param keys the valid keys, at least one
      */
     public static String unknownKey(String key, String what, List<String> keys) {
+        String shown = Problems.excerpt(key); // comparing takes time in its length
         String nearest = keys.stream()
-                .min(Comparator.comparingInt(known -> distance(known, key)))
+                .min(Comparator.comparingInt(known -> distance(known, shown)))
                 .orElseThrow();
-        String unknown = "unknown key \"" + key + "\"; ";
-        return distance(nearest, key) <= Math.max(2, nearest.length() / 3)
+        String unknown = "unknown key \"" + shown + "\"; ";
+        return distance(nearest, shown) <= Math.max(2, nearest.length() / 3)
                 ? unknown + "did you mean \"" + nearest + "\"?"
                 : unknown + "valid keys for " + what + " are " + String.join(", ", keys);
     }
@@ -102,6 +103,18 @@ public final class Section {
         return value == null ? null : text(key, value);
     }
 
+    /** Like {@link #text}, but a mapping is written as JSON. */
+    public @Nullable String textOrJson(String key) {
+        if (!(value(key) instanceof Entries mapping)) {
+            return text(key);
+        }
+        String json = JsonSize.writeAtMost(YamlFile.MAX_REQUEST_CHARS, mapping.plain());
+        if (json == null) {
+            problems.add(mapping.location(), key + " is too large or nested too deeply");
+        }
+        return json;
+    }
+
     /** Like {@link #text}, but reports a missing key. */
     public @Nullable String requiredText(String key) {
         if (value(key) == null && (section instanceof Entries || Value.isNothing(section))) {
@@ -111,14 +124,15 @@ public final class Section {
     }
 
     /**
-     * The text of a key's value, or the default if absent. Records a problem if the text is invalid.
+     * The text of a key's value, or the default if it is absent or invalid. Records a problem if it is invalid.
      *
      * @param rule completes the error message "key must ..."
      */
     public String text(String key, String defaultValue, Predicate<String> isValid, String rule) {
         String text = text(key);
         if (text != null && !isValid.test(text)) {
-            problems.add(location(key), key + " must " + rule + ", not \"" + text + "\"");
+            problems.add(location(key), key + " must " + rule + ", not \"" + Problems.excerpt(text) + "\"");
+            return defaultValue;
         }
         return text == null ? defaultValue : text;
     }

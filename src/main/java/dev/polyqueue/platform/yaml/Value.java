@@ -92,18 +92,21 @@ public sealed interface Value permits Value.Scalar, Value.Items, Value.Entries {
      * A scalar value.
      *
      * @param text the value without quotation marks
-     * @param written the value as shown in error messages
+     * @param secret whether error messages must not quote it
      */
-    record Scalar(Location location, String text, Type type, String written) implements Value {
+    record Scalar(Location location, String text, Type type, boolean secret) implements Value {
 
         /** Creates a scalar that error messages show in quotation marks. */
         public Scalar(Location location, String text, Type type) {
-            this(location, text, type, "\"" + text + "\"");
+            this(location, text, type, false);
         }
 
         @Override
         public String kind() {
-            return type == Type.NOTHING ? "nothing" : written;
+            if (type == Type.NOTHING) {
+                return "nothing";
+            }
+            return secret ? "a single value" : "\"" + Problems.excerpt(text) + "\"";
         }
 
         @Override

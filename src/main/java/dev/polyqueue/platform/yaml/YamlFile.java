@@ -39,8 +39,8 @@ public final class YamlFile {
             Tag.NULL, Type.NOTHING);
 
     /**
-     * The maximum number of characters that aliases may expand to. Nested aliases could otherwise fill the heap from a
-     * few lines.
+     * The maximum number of characters that aliases may expand to, as JSON. Nested aliases could otherwise fill the
+     * heap from a few lines.
      */
     private static final long MAX_REPEATED = 8_000_000;
 
@@ -65,6 +65,9 @@ public final class YamlFile {
     private static final int MAX_NUMBER_LENGTH = 1_000;
 
     private static final Pattern JSON_START = Pattern.compile("\\uFEFF?\\s*+\\{\\s*+\"");
+
+    /** The parser copies such a directive's prefix, however long, into each tag that uses it. */
+    private static final Pattern TAG_DIRECTIVE = Pattern.compile("(?m)^\\uFEFF*+%TAG\\s");
 
     /** @param size the size in characters, with aliases expanded */
     private record Converted(Value value, long size) {}
@@ -112,6 +115,9 @@ public final class YamlFile {
             problems.add(Location.of(name), "the file must not be longer than " + MAX_REQUEST_CHARS + " characters");
             return null;
         }
+        if (refusesDirective(text)) {
+            return null;
+        }
         TreeBudget.reserve(text.length() / CHARS_PER_NODE);
         int events = 0;
         int depth = 0;
@@ -142,6 +148,9 @@ public final class YamlFile {
      * Parses the text's only document. Returns null if there is none, the YAML is invalid, or aliases expand too much.
      */
     public @Nullable Value read(String text) {
+        if (refusesDirective(text)) {
+            return null;
+        }
         LoadSettings settings = LoadSettings.builder()
                 .setSchema(new CoreSchema())
                 .setAllowNonScalarKeys(true)
@@ -166,6 +175,14 @@ public final class YamlFile {
                     Location.of(name), secret ? "not valid YAML" : "not valid YAML: " + oneLine(broken.getMessage()));
         }
         return null;
+    }
+
+    private boolean refusesDirective(String text) {
+        boolean found = TAG_DIRECTIVE.matcher(text).find();
+        if (found) {
+            problems.add(Location.of(name), "%TAG directives are not supported");
+        }
+        return found;
     }
 
     /** JSON may be indented with tabs, which the parser refuses. It cannot have them inside its strings. */
@@ -199,9 +216,13 @@ public final class YamlFile {
     }
 
     /** Reads an application's own tag as a key, so that {@code !Ref a} becomes <code>{"!Ref": a}</code>. */
-    private static Value withLocalTag(Node node, Value value) {
+    private Value withLocalTag(Node node, Value value) {
         String tag = node.getTag().getValue();
-        return tag.startsWith("!") ? Value.of(value.location(), Map.of(tag, value)) : value;
+        if (!tag.startsWith("!")) {
+            return value;
+        }
+        size += JsonSize.of(tag);
+        return Value.of(value.location(), Map.of(tag, value));
     }
 
     private Value repeat(Converted anchor) {
@@ -229,15 +250,16 @@ public final class YamlFile {
         Type type = scalar.getValue().length() > MAX_NUMBER_LENGTH
                 ? Type.TEXT
                 : TYPES.getOrDefault(scalar.getTag(), Type.TEXT);
-        size += scalar.getValue().length();
-        return secret
-                ? new Value.Scalar(location, scalar.getValue(), type, "a single value")
-                : new Value.Scalar(location, scalar.getValue(), type);
+        size += JsonSize.of(scalar.getValue());
+        return new Value.Scalar(location, scalar.getValue(), type, secret);
     }
 
     private List<Entry> entries(MappingNode mapping) {
         Map<String, Entry> entries = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
+            if (repeated > MAX_REPEATED) {
+                break; // the file is refused, and merge keys could repeat many more entries
+            }
             Location location = location(tuple.getKeyNode().getStartMark());
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
                 problems.add(location, "a key must be a single value");
@@ -249,7 +271,7 @@ public final class YamlFile {
             if (first != null) {
                 duplicates.put(
                         location,
-                        "duplicate key \"" + entry.key() + "\", first used on line "
+                        "duplicate key \"" + Problems.excerpt(entry.key()) + "\", first used on line "
                                 + first.location().line());
             }
         }

@@ -240,6 +240,19 @@ class TemplatesIT {
     }
 
     @Test
+    void environmentsThatExpandToMegabytesAreNotStored() {
+        String template = """
+                Globals: {Function: {Environment: {Variables: {A: !Ref P}}}}
+                Parameters: {P: {Type: String}}
+                Resources: {F: &function {Type: AWS::Serverless::Function}, G: *function, H: *function}
+                """;
+
+        Reply refused = declare(template, Map.of("P", "x".repeat(800_000)));
+
+        assertThat(refused.toString()).contains("status=400", "template.yaml expands to too much data");
+    }
+
+    @Test
     void aMistakeInAQueueFileNamesThatFile() {
         assertThat(declare("sqs: {queues: [{nam: a}]}", Map.of()).toString()).contains("template.yaml:1:");
     }

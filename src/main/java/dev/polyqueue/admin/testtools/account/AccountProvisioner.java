@@ -4,6 +4,7 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.engine.testtools.TestAccountService;
 import dev.polyqueue.platform.http.InvalidRequestException;
+import dev.polyqueue.platform.yaml.JsonSize;
 import dev.polyqueue.platform.yaml.YamlFile;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.ApiSection.Declarations;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,6 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class AccountProvisioner {
 
     private static final TypeReference<List<TemplateResource>> RESOURCES = new TypeReference<>() {};
+
+    /** Room for CloudFormation's 500 resources, each with Lambda's 4 KB of environment variables. */
+    private static final int MAX_RESOURCES_CHARS = 2 << 20;
 
     private final DeclaredQueues files;
     private final TestAccountService store;
@@ -57,7 +62,7 @@ public final class AccountProvisioner {
             return account;
         });
         String text = queueFile(file, own);
-        String resources = JsonMapper.shared().writeValueAsString(own.resources());
+        String resources = json(file, MAX_RESOURCES_CHARS, own.resources());
         if (temporary) {
             store.declare(
                     accounts.name(), text, resources, true); // first, so that it is cleaned up even if the rest fails
@@ -78,15 +83,20 @@ public final class AccountProvisioner {
 
     /** The text to store. For a template, that is its conversion, which each reset reads much faster. */
     private static String queueFile(UploadedFile file, Contents contents) {
-        String text = contents.templates().isEmpty()
+        return contents.templates().isEmpty()
                 ? file.text()
-                : JsonMapper.shared()
-                        .writeValueAsString(
-                                contents.templates().get(0).queueFile().plain());
-        if (text.length() > YamlFile.MAX_REQUEST_CHARS) {
+                : json(
+                        file,
+                        YamlFile.MAX_REQUEST_CHARS,
+                        contents.templates().get(0).queueFile().plain());
+    }
+
+    private static String json(UploadedFile file, int maxChars, @Nullable Object value) {
+        String json = JsonSize.writeAtMost(maxChars, value);
+        if (json == null) {
             throw new InvalidRequestException(file.name() + " expands to too much data");
         }
-        return text;
+        return json;
     }
 
     /** The resources of the templates that were applied to the accounts: a test's own first, and then the server's. */

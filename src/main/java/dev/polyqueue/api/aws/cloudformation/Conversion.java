@@ -4,6 +4,7 @@ import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.cloudformation.TemplateException.Reason;
+import dev.polyqueue.platform.http.ErrorMessages;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -360,18 +361,22 @@ final class Conversion {
                         .flatMap(environment -> Stream.ofNullable(resolver.evaluate(environment)))
                         .forEach(environment ->
                                 written.putAll(Value.members(resolver.evaluate(environment.at("Variables"))))))
-                .ifPresent(e -> unresolved.put(TemplateResource.ALL_VARIABLES, e.location + ": " + e.getMessage()));
+                .ifPresent(e -> unresolved.put(TemplateResource.ALL_VARIABLES, explain(e)));
         written.forEach((key, value) -> {
-            template.spend(value.location(), key.length());
+            template.spend(value.location(), key);
             attempt(() -> Stream.ofNullable(resolver.evaluate(value))
                             .forEach(result -> variables.put(key, resolver.text(result))))
-                    .ifPresent(e -> {
-                        template.spend(e.location, e.getMessage().length());
-                        unresolved.put(key, e.location + ": " + e.getMessage());
-                    });
+                    .ifPresent(e -> unresolved.put(key, explain(e)));
         });
         functions.put(name, function);
         named.add(new TemplateResource(Kind.FUNCTION, function.id(), name, variables, unresolved));
+    }
+
+    /** Says where and why a value is missing. The text is stored with the account, so it is charged for. */
+    private String explain(TemplateException failure) {
+        String text = failure.location + ": " + failure.getMessage();
+        template.spend(failure.location, text);
+        return text;
     }
 
     private void reportPolicy(Resource policy, Consumer<Resource> convert) {
@@ -455,7 +460,7 @@ final class Conversion {
                 .map(type -> type.getValue() + " " + type.getKey())
                 .collect(Collectors.joining(", "));
         return "Loaded " + (created.isEmpty() ? "no queues or topics" : String.join(", ", created)) + " from " + file
-                + (skipped.isEmpty() ? "" : ". Skipped " + skipped);
+                + (skipped.isEmpty() ? "" : ". Skipped " + ErrorMessages.abbreviate(skipped));
     }
 
     private static int children(Collection<Declaration> declarations) {

@@ -4,8 +4,9 @@ import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.cloudformation.TemplateException.Reason;
-import dev.polyqueue.api.aws.protocol.Json;
+import dev.polyqueue.platform.yaml.JsonSize;
 import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.platform.yaml.Value.Entries;
 import dev.polyqueue.platform.yaml.Value.Entry;
@@ -47,7 +48,7 @@ record Resolver(Template template, Mode mode) {
         if (top instanceof Entries mapping) {
             List<Entry> entries = new ArrayList<>();
             for (Entry entry : mapping.entries()) {
-                template.spend(entry.location(), entry.key().length());
+                template.spend(entry.location(), entry.key());
                 Value member = resolve(entry.value());
                 if (member != null) {
                     entries.add(new Entry(entry.location(), entry.key(), member));
@@ -73,7 +74,7 @@ record Resolver(Template template, Mode mode) {
         }
         String function = functionOf(value);
         Value result = function == null ? value : call(function, argumentOf(value), value.location());
-        template.spend(value.location(), Value.text(result).length());
+        template.spend(value.location(), Value.text(result));
         if (result instanceof Scalar scalar
                 && DYNAMIC_REFERENCE.matcher(scalar.text()).find()) {
             Location at = value.location();
@@ -145,18 +146,29 @@ record Resolver(Template template, Mode mode) {
                 List<Value> arguments = arguments(function, argument, 3);
                 yield evaluate(arguments.get(template.condition(text(arguments.get(0)), at) ? 1 : 2));
             }
-            case "Fn::ToJsonString" -> {
-                Value json = resolve(argument);
-                yield json == null ? null : Value.of(at, Json.write(json.plain()));
-            }
+            case "Fn::ToJsonString" -> toJsonString(resolve(argument), at);
             case "Fn::ImportValue" -> {
                 String name = text(argument);
                 yield Value.of(at, external(name, "the imported value " + name, at));
             }
-            default ->
+            default -> {
+                template.spend(at, function);
                 throw new TemplateException(
                         Reason.MISSING, at, function + " is not supported here. Use a parameter instead");
+            }
         };
+    }
+
+    /** @param resolved has been charged for at its size in JSON */
+    private static @Nullable Value toJsonString(@Nullable Value resolved, Location at) {
+        if (resolved == null) {
+            return null;
+        }
+        String json = JsonSize.writeAtMost(Template.MAX_TEXT_LENGTH, resolved.plain());
+        if (json == null) {
+            throw TemplateException.tooLarge(at);
+        }
+        return Value.of(at, json);
     }
 
     private static List<Value> arguments(String function, Value argument, int count) {
@@ -191,15 +203,16 @@ record Resolver(Template template, Mode mode) {
     }
 
     private String join(String delimiter, Value list, Location at) {
-        List<String> parts = new ArrayList<>();
+        StringBuilder joined = new StringBuilder();
+        String separator = "";
         for (Value item : items(list)) {
             Value part = evaluate(item);
             if (part != null) {
-                template.spend(at, delimiter.length());
-                parts.add(text(part));
+                template.append(joined, separator + text(part), at);
+                separator = delimiter;
             }
         }
-        return String.join(delimiter, parts);
+        return joined.toString();
     }
 
     private Value split(String text, String delimiter, Location at) {
@@ -266,11 +279,14 @@ record Resolver(Template template, Mode mode) {
     }
 
     private Value replace(String text, Pattern placeholder, Location at, Function<String, String> valueOf) {
-        return Value.of(at, placeholder.matcher(text).replaceAll(match -> {
-            String value = valueOf.apply(match.group(1));
-            template.spend(at, value.length());
-            return Matcher.quoteReplacement(value);
-        }));
+        StringBuilder replaced = new StringBuilder();
+        Matcher next = placeholder.matcher(text);
+        int start = 0;
+        for (; next.find(); start = next.end()) {
+            replaced.append(text, start, next.start()); // the caller has been charged for it
+            template.append(replaced, valueOf.apply(next.group(1)), at);
+        }
+        return Value.of(at, replaced.append(text, start, text.length()));
     }
 
     private @Nullable Value ref(String name, Location at) {
@@ -305,6 +321,10 @@ record Resolver(Template template, Mode mode) {
 
     private Value parameter(String name, Value parameter, Location at) {
         String type = Value.text(parameter.at("Type"));
+        template.spend(
+                at,
+                type.length()
+                        + (parameter instanceof Entries keys ? keys.entries().size() : 0));
         Value fallback = parameter.at("Default");
         String value = template.supplied(name);
         if (type.startsWith("AWS::SSM::Parameter::Value")) { // its default is only a key in the Parameter Store
@@ -321,12 +341,15 @@ record Resolver(Template template, Mode mode) {
 
     private void checkAllowed(String name, String value, @Nullable Value allowedValues, String type, Location at) {
         if (allowedValues instanceof Items list && !type.contains("List")) {
+            template.spend(at, list.values().size());
             List<String> allowed = list.values().stream()
                     .filter(Scalar.class::isInstance)
                     .map(this::text)
                     .toList();
             if (!allowed.contains(value)) {
-                throw invalid(at, "the parameter " + name + " must be one of " + allowed + ", not " + value);
+                throw invalid(
+                        at,
+                        "the parameter " + name + " must be one of " + allowed + ", not " + Problems.excerpt(value));
             }
         }
     }

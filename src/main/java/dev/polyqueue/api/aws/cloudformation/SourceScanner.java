@@ -47,7 +47,9 @@ record SourceScanner(Template template, Set<String> queues, Set<String> topics) 
         }
         if (value instanceof Value.Entries mapping) {
             mapping.entries().stream()
-                    .filter(entry -> !ONLY_MENTIONS.matcher(entry.key()).matches())
+                    .filter(entry -> !ONLY_MENTIONS
+                            .matcher(Problems.excerpt(entry.key()))
+                            .matches())
                     .forEach(entry -> scan(entry.value(), targets));
         } else if (value instanceof Value.Items list) {
             list.values().forEach(item -> scan(item, targets));

@@ -4,8 +4,8 @@ import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
-import dev.polyqueue.api.aws.cloudformation.TemplateException.Reason;
 import dev.polyqueue.platform.http.TreeBudget;
+import dev.polyqueue.platform.yaml.JsonSize;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
 import java.util.HashMap;
@@ -20,10 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** A template, as if it were deployed to an account. Names and conditions are resolved when they are first needed. */
 final class Template {
 
-    /** The characters that a template may expand to. Each value and each step counts as {@link #STEP_COST}. */
+    /** The characters that a template may expand to, as JSON. Each value or step counts as {@link #STEP_COST}. */
     private static final long BUDGET = 10_000_000;
 
     private static final int STEP_COST = 100;
+
+    /** The longest text that a value may have. No API accepts a longer one. */
+    static final int MAX_TEXT_LENGTH = 1 << 20;
 
     /** How many names and conditions may depend on each other in a chain. */
     private static final int MAX_CHAIN = 50;
@@ -71,15 +74,19 @@ final class Template {
             String type = entry.key().startsWith("Fn::")
                     ? Resource.MACRO
                     : Value.text(entry.value().at("Type"));
-            if (entry.key().length() > MAX_ID_LENGTH || type.length() > MAX_ID_LENGTH) {
-                throw invalid(
-                        entry.location(), "a logical ID or type must have at most " + MAX_ID_LENGTH + " characters");
-            }
             Resource resource =
                     new Resource(entry.key(), type.isEmpty() ? Resource.MACRO : type, entry.location(), entry.value());
-            resources.put(resource.id(), resource);
-            SamTransform.expand(resource).forEach(derived -> resources.put(derived.id(), derived));
+            add(resource);
+            SamTransform.expand(resource).forEach(this::add);
         }
+    }
+
+    private void add(Resource resource) {
+        if (resource.id().length() > MAX_ID_LENGTH || resource.type().length() > MAX_ID_LENGTH) {
+            throw invalid(
+                    resource.location(), "a logical ID or type must have at most " + MAX_ID_LENGTH + " characters");
+        }
+        resources.put(resource.id(), resource);
     }
 
     @Nullable
@@ -139,6 +146,9 @@ final class Template {
 
     /** @param usedAt where an unknown name is reported */
     boolean condition(String name, Location usedAt) {
+        if (name.length() > MAX_ID_LENGTH) { // SAM copies the name to each of a function's events
+            throw invalid(usedAt, "a condition's name must have at most " + MAX_ID_LENGTH + " characters");
+        }
         Value definition = conditions.get(name);
         if (definition == null) {
             throw invalid(usedAt, "the template has no condition named " + name);
@@ -193,9 +203,26 @@ final class Template {
     void spend(Location location, long characters) {
         spent += STEP_COST + characters;
         if (spent > BUDGET) {
-            throw new TemplateException(Reason.TOO_LARGE, location, "the template expands to too much data");
+            throw TemplateException.tooLarge(location);
         }
         TreeBudget.reserve(1 + characters / STEP_COST);
+    }
+
+    /** Charges for a step and for a text, which may end up in a JSON document. */
+    void spend(Location location, String text) {
+        if (text.length() > MAX_TEXT_LENGTH) {
+            throw TemplateException.tooLarge(location);
+        }
+        spend(location, JsonSize.of(text));
+    }
+
+    /** Adds a part to a text that a function is building, if the budget and the limit for one value allow it. */
+    void append(StringBuilder text, String part, Location location) {
+        if (part.length() > MAX_TEXT_LENGTH - text.length()) {
+            throw TemplateException.tooLarge(location);
+        }
+        spend(location, part);
+        text.append(part);
     }
 
     Arn arn(String service, String resource) {

@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
 
 /** Signals a value in a template that cannot be resolved. */
 final class TemplateException extends RuntimeException {
@@ -19,13 +20,17 @@ final class TemplateException extends RuntimeException {
 
     /** @param text what is wrong and how to fix it, without a full stop */
     TemplateException(Reason reason, Location location, String text) {
-        super(text, null, false, false);
+        super(Problems.shorten(text), null, false, false);
         this.reason = reason;
         this.location = location;
     }
 
     static TemplateException invalid(Location location, String text) {
         return new TemplateException(Reason.INVALID, location, text);
+    }
+
+    static TemplateException tooLarge(Location location) {
+        return new TemplateException(Reason.TOO_LARGE, location, "the template expands to too much data");
     }
 
     @Override

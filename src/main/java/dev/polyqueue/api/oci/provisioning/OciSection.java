@@ -69,14 +69,7 @@ public final class OciSection implements ApiSection {
         Map<Ocid, DeclaredQueue> queues = new LinkedHashMap<>();
         for (Value part : parts) {
             Section section = new Section(part, KEY, List.of(ResourceAttributes.COMPARTMENT, QUEUES), problems);
-            String compartment = section.text(ResourceAttributes.COMPARTMENT);
-            if (compartment != null) {
-                problems.check(
-                        section.location(ResourceAttributes.COMPARTMENT),
-                        OciException.class,
-                        () -> details.readPart(
-                                Map.of(ResourceAttributes.COMPARTMENT, compartment), CreateQueueDetails.class));
-            }
+            String compartment = defaultCompartment(section, details, problems);
             for (Value value : section.items(QUEUES)) {
                 DeclaredQueue queue = reader.read(value, compartment);
                 if (queue != null) {
@@ -86,6 +79,19 @@ public final class OciSection implements ApiSection {
             }
         }
         return List.copyOf(queues.values());
+    }
+
+    /** An invalid one is reported once, and replaced so that the queues do not repeat it. */
+    private static @Nullable String defaultCompartment(Section section, DetailsReader details, Problems problems) {
+        String compartment = section.text(ResourceAttributes.COMPARTMENT);
+        if (compartment == null) {
+            return null;
+        }
+        CreateQueueDetails valid = problems.check(
+                section.location(ResourceAttributes.COMPARTMENT),
+                OciException.class,
+                () -> details.readPart(Map.of(ResourceAttributes.COMPARTMENT, compartment), CreateQueueDetails.class));
+        return valid == null ? "any" : compartment;
     }
 
     private record OciDeclarations(String account, List<DeclaredQueue> queues) implements Declarations {

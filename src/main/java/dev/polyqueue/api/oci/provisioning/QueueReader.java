@@ -106,9 +106,9 @@ final class QueueReader {
     private List<DeclaredConsumerGroup> consumerGroups(Section section, @Nullable Capabilities capabilities) {
         Capabilities known = Objects.requireNonNullElse(capabilities, Capabilities.of(null));
         Map<String, DeclaredConsumerGroup> consumerGroups = new LinkedHashMap<>();
+        String queue = String.valueOf(section.text(ResourceAttributes.DISPLAY_NAME));
         for (Value value : section.items(CONSUMER_GROUPS)) {
-            DeclaredConsumerGroup consumerGroup =
-                    readConsumerGroup(value, String.valueOf(section.text(ResourceAttributes.DISPLAY_NAME)));
+            DeclaredConsumerGroup consumerGroup = readConsumerGroup(value, queue);
             if (consumerGroup != null) {
                 add(consumerGroup, consumerGroups, known.primaryName());
             }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -308,9 +309,23 @@ class CloudFormationConverterTest {
                 + "\n  Q" + count + ": {Type: AWS::SQS::Queue}";
     }
 
+    private static String functions(int count, String environment) {
+        return "Globals: {Function: {Environment: " + environment + "}}\nResources:\n"
+                + lines(count, n -> "  F" + n + ": {Type: AWS::Serverless::Function}");
+    }
+
     static Stream<String> explosions() {
         String large = "x".repeat(100_000);
+        String controls = "\nParameters: {P: {Type: String, Default: \"" + "\\a".repeat(50_000) + "\"}}";
+        String named = "\n  Big: {Type: AWS::SQS::Queue, Properties: {QueueName: " + large + "}}";
         return Stream.of(
+                queues(1, "!ToJsonString [" + "!Ref P,".repeat(6) + "]") + controls,
+                queues(1, "!ToJsonString [".repeat(20) + "x" + "]".repeat(20)),
+                queues(30, "NEXT, RedrivePolicy: {a: !Ref P}") + controls,
+                queues(1, "!Sub '" + "${Big.Arn}".repeat(20) + "'") + named,
+                queues(1, "!Join [" + large + ", [" + "a,".repeat(20) + "a]]"),
+                queues(1, large.repeat(11)),
+                functions(200, "{Variables: {A: !" + large + " a}}"),
                 queues(40, "!Sub '${NEXT.QueueName}${NEXT.QueueName}'"),
                 queues(40, "!Join ['', [!GetAtt NEXT.QueueName, !GetAtt NEXT.QueueName]]"),
                 queues(2_000, "!GetAtt NEXT.QueueName"),
@@ -330,5 +345,51 @@ class CloudFormationConverterTest {
 
         assertThat(List.of("expands to too much data", "chain of more than", "depends on itself"))
                 .anyMatch(problems.lines().toString()::contains);
+    }
+
+    @Test
+    void toJsonStringEscapesWhatItResolves() {
+        assertThat(firstQueue(load(NAMED.formatted("!ToJsonString {a: [!Ref Stage, 1, \"\\a\"]}"))))
+                .isEqualTo("{\"a\":[\"dev\",1,\"\\u0007\"]}");
+    }
+
+    @Test
+    void errorsAreShortenedAndCapped() {
+        convert(
+                queues(500, "!Ref P") + "\nParameters: {P: {Type: String, AllowedValues: [a]}}",
+                Map.of("P", "x".repeat(5_000)));
+
+        assertThat(problems.lines()).hasSize(101).allMatch(line -> line.length() < 300);
+        assertThat(problems.lines().get(0)).startsWith("t.yaml:2:").contains("must be one of [a], not xxx", "x...x");
+        assertThat(problems.lines().get(100)).matches("t.yaml:102:\\d+: only the first 100 problems are listed");
+    }
+
+    @Test
+    void warningsNotesAndReasonsAreShortenedAndCapped() {
+        String missing = "!ImportValue " + "x".repeat(2_000);
+        String queue = "  Q%d: {Type: AWS::SQS::Queue, Properties: {Tags: [{Key: a, Value: " + missing + "}]}}";
+        String other = "  R%d: {Type: " + "T".repeat(200) + "%<d}";
+
+        Converted converted =
+                load(functions(1, missing) + "\n" + lines(150, queue::formatted) + "\n" + lines(100, other::formatted));
+
+        assertThat(converted.warnings()).hasSize(101).allMatch(line -> line.length() < 1_100);
+        assertThat(converted.warnings().get(0)).contains("skipping a tag").endsWith("x=<value>");
+        assertThat(converted.summary()).hasSizeLessThan(9_000);
+        assertThat(converted.resources().get(0).unresolved().get(TemplateResource.ALL_VARIABLES))
+                .hasSizeLessThan(1_100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Condition: %s, Properties: {Events: {E: *event}}", "Properties: {Events: {%s: *event}}"})
+    void namesThatSamWouldRepeatAreBounded(String function) {
+        convert("""
+                Metadata: &event {Type: SQS, Properties: {Queue: !GetAtt Q.Arn}}
+                Resources:
+                  Q: {Type: AWS::SQS::Queue}
+                  F: {Type: AWS::Serverless::Function, %s}
+                """.formatted(function.formatted("x".repeat(300))), Map.of());
+
+        assertThat(problems.lines()).singleElement().asString().contains("must have at most 255 characters");
     }
 }

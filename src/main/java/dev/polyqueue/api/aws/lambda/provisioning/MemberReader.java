@@ -6,7 +6,6 @@ import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.FilterCriteria;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.MetricsConfig;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ProvisionedPollerConfig;
 import dev.polyqueue.api.aws.lambda.mapping.MappingMembers.ScalingConfig;
-import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
 import dev.polyqueue.platform.yaml.Value;
@@ -95,9 +94,7 @@ final class MemberReader {
         List<Filter> filters = new ArrayList<>();
         for (Value value : criteria.items(FILTERS)) {
             Section filter = new Section(value, "a filter", List.of(PATTERN), problems);
-            String pattern = filter.value(PATTERN) instanceof Value.Entries mapping
-                    ? Json.write(mapping.plain())
-                    : filter.requiredText(PATTERN);
+            String pattern = filter.value(PATTERN) != null ? filter.textOrJson(PATTERN) : filter.requiredText(PATTERN);
             if (pattern != null) {
                 filters.add(new Filter(pattern));
             }

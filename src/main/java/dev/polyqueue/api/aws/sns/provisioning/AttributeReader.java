@@ -2,12 +2,10 @@ package dev.polyqueue.api.aws.sns.provisioning;
 
 import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
-import dev.polyqueue.platform.yaml.Value;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -21,9 +19,7 @@ record AttributeReader(Section section, Placement placement, Problems problems) 
      */
     @Nullable
     String text(String name) {
-        String text = name.endsWith("Policy") && section.value(name) instanceof Value.Entries mapping
-                ? Json.write(mapping.plain())
-                : section.text(name);
+        String text = name.endsWith("Policy") ? section.textOrJson(name) : section.text(name);
         boolean hasArns = name.equals(TopicAttributes.POLICY) || name.equals(SubscriptionAttributes.REDRIVE_POLICY);
         return text != null && hasArns ? placement.moveArns(text) : text;
     }

@@ -3,7 +3,6 @@ package dev.polyqueue.api.aws.sqs.provisioning;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.Placement;
 import dev.polyqueue.api.aws.error.AwsException;
-import dev.polyqueue.api.aws.protocol.Json;
 import dev.polyqueue.api.aws.sqs.policy.InvalidPolicyException;
 import dev.polyqueue.api.aws.sqs.provisioning.DeclaredQueue.Destination;
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
@@ -143,7 +142,7 @@ final class QueueReader {
         for (String name : QueueAttribute.settable()) {
             Value value = section.value(name);
             if (value != null && !(name.equals(FIFO_QUEUE) && kind == QueueKind.STANDARD && isFalse(value))) {
-                attributes.putAll(check(name, name, value, text(name, value)));
+                attributes.putAll(check(name, name, value, text(name)));
             }
         }
         Value deadLetterQueue = section.value(DEAD_LETTER_QUEUE);
@@ -167,10 +166,8 @@ final class QueueReader {
      * An attribute that is JSON in the API can be a mapping in the file. ARNs of the declared account are rewritten to
      * the actual account.
      */
-    private @Nullable String text(String name, Value value) {
-        String text = value instanceof Value.Entries && attribute(name).range().isEmpty()
-                ? Json.write(value.plain())
-                : section.text(name);
+    private @Nullable String text(String name) {
+        String text = attribute(name).range().isEmpty() ? section.textOrJson(name) : section.text(name);
         return text == null ? null : placement.moveArns(text);
     }
 

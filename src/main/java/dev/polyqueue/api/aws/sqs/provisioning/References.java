@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks the references between queues: dead-letter queues, {@code copyTo} and {@code moveTo}.
@@ -102,10 +102,11 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
             Function<QueueKey, List<QueueKey>> next,
             Problems problems) {
         Set<QueueKey> reported = new HashSet<>();
+        Map<QueueKey, List<QueueKey>> known = new HashMap<>(); // a long chain is followed from each of its queues
         for (DeclaredQueue queue : queues.values()) {
             Map<QueueKey, Location> own = locations.apply(queue);
             if (!own.isEmpty() && !reported.contains(queue.key())) {
-                List<QueueKey> cycle = cycle(queue.key(), next);
+                List<QueueKey> cycle = cycle(queue.key(), key -> known.computeIfAbsent(key, next));
                 reported.addAll(cycle);
                 if (!cycle.isEmpty()) {
                     String names = cycle.stream().map(QueueKey::name).collect(Collectors.joining(" -> "));
@@ -117,18 +118,20 @@ record References(Map<QueueKey, DeclaredQueue> queues) {
 
     /** The shortest cycle from a queue back to itself; empty if there is none. */
     private static List<QueueKey> cycle(QueueKey start, Function<QueueKey, List<QueueKey>> next) {
-        Set<QueueKey> visited = new HashSet<>();
-        Deque<List<QueueKey>> paths = new ArrayDeque<>(List.of(List.of(start)));
-        while (!paths.isEmpty()) {
-            List<QueueKey> path = paths.remove();
-            for (QueueKey queue : next.apply(path.get(path.size() - 1))) {
-                List<QueueKey> longer =
-                        Stream.concat(path.stream(), Stream.of(queue)).toList();
+        Map<QueueKey, QueueKey> reachedFrom = new HashMap<>();
+        Deque<QueueKey> reached = new ArrayDeque<>(List.of(start));
+        while (!reached.isEmpty()) {
+            QueueKey last = reached.remove();
+            for (QueueKey queue : next.apply(last)) {
                 if (queue.equals(start)) {
-                    return longer;
+                    Deque<QueueKey> cycle = new ArrayDeque<>(List.of(start));
+                    for (QueueKey step = last; step != null; step = reachedFrom.get(step)) {
+                        cycle.addFirst(step);
+                    }
+                    return List.copyOf(cycle);
                 }
-                if (visited.add(queue)) {
-                    paths.add(longer);
+                if (reachedFrom.putIfAbsent(queue, last) == null) {
+                    reached.add(queue);
                 }
             }
         }

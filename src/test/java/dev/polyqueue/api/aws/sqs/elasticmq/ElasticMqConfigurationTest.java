@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -229,5 +231,19 @@ class ElasticMqConfigurationTest {
         assertThatThrownBy(() -> start("\n" + text))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContainingAll("e.conf:2: ", mistake);
+    }
+
+    @Test
+    void warningsAreShortenedAndCapped() throws IOException {
+        String queues = IntStream.range(0, 150)
+                .mapToObj(n -> "q" + n + " { copyTo = ${queues.q0.tags.a} }\n")
+                .collect(Collectors.joining());
+
+        start("queues.q0.tags.a = " + "x".repeat(5_000) + "\nqueues {\n" + queues + "}");
+
+        assertThat(warnings)
+                .hasSize(101)
+                .allMatch(line -> line.length() < 1_100 + folder.toString().length());
+        assertThat(warnings.get(100)).endsWith("only the first 100 problems are listed");
     }
 }
