@@ -12,6 +12,7 @@ info:
 
     * **Requests** are `POST /` or `GET /`. Send parameters in the query string, as shown here, or in a form body, as
       the SDKs do.
+    * **Responses** are XML. To get JSON instead, send `Accept: application/json` or the parameter `ContentType=JSON`.
     * **Lists and maps** are numbered from 1: `Tags.member.1.Key`, `Tags.member.2.Key`.
     * **Credentials**, accounts and regions work as they do for SQS. Sign requests for the `sns` service.
     * **Text messages** are accepted but never sent. The actions for SMS settings and mobile push fail with

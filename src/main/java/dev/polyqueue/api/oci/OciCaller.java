@@ -17,7 +17,7 @@ public interface OciCaller extends Caller {
     String tenancy();
 
     /** Scheme, host, port and path prefix at which the caller reaches the server, without a trailing slash. */
-    String baseUrl();
+    String messagesEndpoint();
 
     /**
      * Registers an action to run if the response does not reach the caller.

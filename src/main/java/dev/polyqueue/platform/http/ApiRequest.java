@@ -221,6 +221,10 @@ public final class ApiRequest implements Caller {
         return address(localHost, localPort);
     }
 
+    int localPort() {
+        return localPort;
+    }
+
     /** Also false after {@link #interrupt}. */
     @Override
     public boolean isConnected() {

@@ -1,9 +1,16 @@
 package dev.polyqueue.platform.http;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The address at which a caller has reached the server. */
 public final class CallerAddress {
+
+    /** A loopback name or address without a port. */
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(?i)([a-z0-9_.-]*\\.)?localhost\\.?|127(\\.[0-9]{1,3}){3}|\\[::1]");
+
+    private static final Pattern FORWARDING_HEADER = Pattern.compile("(?i)Forwarded|X-Forwarded-.*|X-Real-IP|Via");
 
     private CallerAddress() {}
 
@@ -26,6 +33,20 @@ public final class CallerAddress {
         }
         Forwarded forwarded = request.trustsProxy() ? Forwarded.in(request) : Forwarded.NOTHING;
         return forwarded.base(request.isSecure() ? "https" : "http", host);
+    }
+
+    /**
+     * Like {@link #of}, for a client that leaves the port out of {@code Host}. Adds the listening port if the client is
+     * likely to have connected to it: the host is a loopback name, and there is no sign of a proxy, trusted or not.
+     */
+    public static String withListeningPort(ApiRequest request) {
+        String base = of(request);
+        String host = request.header("Host");
+        String port = Integer.toString(request.localPort());
+        boolean isDirect = host != null
+                && LOOPBACK.matcher(host).matches()
+                && request.headerNames().stream().noneMatch(FORWARDING_HEADER.asMatchPredicate());
+        return isDirect && !Forwarded.isDefaultPort(base, port) ? base + ":" + port : base;
     }
 
     /**

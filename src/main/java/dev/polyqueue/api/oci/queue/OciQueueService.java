@@ -105,14 +105,14 @@ public class OciQueueService {
                 .filter(queue -> filter.matches(queue, now))
                 .filter(queue -> caller.rights().allowsQueue(queue.displayName()))
                 .toList();
-        String endpoint = caller.baseUrl();
+        String endpoint = caller.messagesEndpoint();
         return listing.page(found).map(queue -> QueueSummary.of(queue, endpoint, now));
     }
 
     WithEtag<Queue> get(String queueId, OciCaller caller) {
         long now = clocks.now(caller.account());
         OciQueue queue = directory.queueOrDeleted(queueId, caller);
-        return new WithEtag<>(Queue.of(queue, caller.baseUrl(), now), queue.etag(now));
+        return new WithEtag<>(Queue.of(queue, caller.messagesEndpoint(), now), queue.etag(now));
     }
 
     @Transactional(timeout = DatabaseTimeouts.WHOLE_QUEUE_SECONDS)

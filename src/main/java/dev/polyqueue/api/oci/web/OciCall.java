@@ -44,6 +44,9 @@ final class OciCall extends ApiCall implements OciCaller {
     private static final int MAX_REQUEST_ID_LENGTH = 128;
     private static final Pattern TENANCY = Pattern.compile("keyId\\s*=\\s*\"([^\"/]*)");
 
+    /** The user agents of the SDKs that send {@code Host} without the port (contract section 1.2). */
+    private static final Pattern OMITS_PORT = Pattern.compile("Oracle-(Ruby|DotNet)SDK/");
+
     private final OciPath path;
     private final OciSettings settings;
     private final OciQueueDirectory directory;
@@ -209,10 +212,13 @@ final class OciCall extends ApiCall implements OciCaller {
     }
 
     @Override
-    public String baseUrl() {
-        return settings.publicBaseUrl() != null
-                ? settings.publicBaseUrl()
-                : CallerAddress.of(request()) + path.prefix();
+    public String messagesEndpoint() {
+        if (settings.publicBaseUrl() != null) {
+            return settings.publicBaseUrl();
+        }
+        String agent = Objects.requireNonNullElse(request().header(HttpHeaders.USER_AGENT), "");
+        boolean omitsPort = OMITS_PORT.matcher(agent).lookingAt();
+        return (omitsPort ? CallerAddress.withListeningPort(request()) : CallerAddress.of(request())) + path.prefix();
     }
 
     @Override

@@ -14,9 +14,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where clients send requests, and how the server decodes paths and queries. */
@@ -78,6 +80,32 @@ class EndpointIT {
                         .at("/items/0/messagesEndpoint")
                         .stringValue())
                 .isEqualTo(url);
+    }
+
+    @ParameterizedTest
+    @Contract(value = "1.2", evidence = Evidence.ASSUMED)
+    @CsvSource(delimiter = '|', textBlock = """
+            Oracle-RubySDK/2.22.0 (ruby 3.3.0; x86_64-linux)   | localhost      | Accept            | true
+            Oracle-RubySDK/2.22.0 (ruby 3.3.0; x86_64-linux)   | 127.0.0.1      | Accept            | true
+            Oracle-DotNetSDK/122.0.0 (Unix/15.7.1; .NET 9.0.1) | [::1]          | Accept            | true
+            Oracle-DotNetSDK/122.0.0 (Unix/15.7.1; .NET 9.0.1) | oci.localhost  | Accept            | true
+            Oracle-JavaSDK/3.77.2                              | localhost      | Accept            | false
+            Oracle-RubySDK/2.22.0                              | localhost:8080 | Accept            | false
+            Oracle-RubySDK/2.22.0                              | polyqueue      | Accept            | false
+            Oracle-RubySDK/2.22.0                              | notlocalhost   | Accept            | false
+            Oracle-RubySDK/2.22.0                              | localhost      | X-Forwarded-For   | false
+            Oracle-RubySDK/2.22.0                              | localhost      | x-forwarded-proto | false
+            Oracle-RubySDK/2.22.0                              | localhost      | Forwarded         | false
+            """)
+    void theMessagesEndpointGetsThePortThatAnSdkOnTheSameMachineLeavesOut(
+            String agent, String host, String otherHeader, boolean getsPort) {
+        String endpoint = "http://" + host + (getsPort ? ":" + oci.server().port() : "");
+        String id = oci.queue().id();
+
+        Stream.of("/queues/" + id, "/queues?id=" + id)
+                .map(path -> http.request(path).headers("User-Agent", agent, "Host", host, otherHeader, "*/*"))
+                .forEach(request -> assertThat(http.send(request).ok().json().findValuesAsString("messagesEndpoint"))
+                        .containsExactly(endpoint));
     }
 
     @Test

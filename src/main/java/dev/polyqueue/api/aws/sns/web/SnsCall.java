@@ -68,7 +68,9 @@ final class SnsCall extends AwsCall {
         if (service.equals(ServiceSignals.STS)) {
             return STS_XML;
         }
-        return isForOutbox(request) || "JSON".equals(ProtocolSignals.rawParameter(request, "ContentType"))
+        return isForOutbox(request)
+                        || ProtocolSignals.acceptsJson(request)
+                        || "JSON".equals(ProtocolSignals.rawParameter(request, "ContentType"))
                 ? SNS_JSON
                 : SNS_XML;
     }

@@ -26,13 +26,17 @@ class WireIT {
     private final RawSqs http = new RawSqs(sns.server);
 
     private Answer signed(String service, String form) {
-        return http.send(http.request("/")
+        return http.send(signedRequest(service, form));
+    }
+
+    private HttpRequest.Builder signedRequest(String service, String form) {
+        return http.request("/")
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .header(
                         "Authorization",
                         "AWS4-HMAC-SHA256 Credential=%s/20261130/%s/%s/aws4_request, Signature=x"
                                 .formatted(sns.account, Sns.REGION, service))
-                .POST(HttpRequest.BodyPublishers.ofString(form)));
+                .POST(HttpRequest.BodyPublishers.ofString(form));
     }
 
     @Test
@@ -211,5 +215,22 @@ class WireIT {
         assertThat(signed("sns", "Action=GetTopicAttributes&ContentType=JSON&TopicArn=" + topic + "x")
                         .body())
                 .startsWith("{\"Error\":{\"Code\":\"NotFound\"");
+    }
+
+    @Test
+    @Contract(value = "1.3", evidence = Evidence.REPORTED)
+    void aRequestThatAcceptsJsonGetsJson() {
+        String publish = "Action=Publish&Message=a&TopicArn=" + sns.topic();
+
+        assertThat(http.send(signedRequest("sns", publish).header("Accept", "application/json"))
+                        .body())
+                .startsWith("{\"PublishResponse\":{\"PublishResult\":{\"MessageId\":\"")
+                .contains("\"SequenceNumber\":null");
+        assertThat(http.send(signedRequest("sns", publish + "x").header("Accept", "application/json"))
+                        .body())
+                .startsWith("{\"Error\":{\"Code\":\"NotFound\"");
+        assertThat(http.send(signedRequest("sns", publish).header("Accept", "*/*"))
+                        .body())
+                .contains("<PublishResponse");
     }
 }
