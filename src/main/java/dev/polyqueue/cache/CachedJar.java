@@ -103,7 +103,7 @@ public final class CachedJar {
         }
         if (!isPrepared(cache)) {
             throw new IOException("Cannot fill the cache in " + cache.directory()
-                    + ". Another process may be doing so, the disk may be full, or the server may not start");
+                    + ". Unless another process is doing so, the reason is in " + Preparation.logFile(cache));
         }
     }
 

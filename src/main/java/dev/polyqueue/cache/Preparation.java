@@ -1,10 +1,13 @@
 package dev.polyqueue.cache;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,13 +18,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The background process that extracts a jar into the cache, and creates its class archive in a training run. */
+/**
+ * The background process that extracts a jar into the cache, and creates its class archive in a training run. Its
+ * output, and that of its child processes, goes to {@link #logFile}.
+ */
 final class Preparation {
 
     private static final String UNTIL_END_OF_INPUT = "--until-end-of-input";
     private static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
     private static final Duration MAX_DURATION = Duration.ofMinutes(20);
     private static final Duration MAX_STOP = Duration.ofSeconds(5);
+
+    /** Each run appends a few kilobytes. A longer log is started afresh. */
+    private static final long MAX_LOG_BYTES = 1 << 20;
 
     /** Variables that are meant for the tests or their server, and must not configure the training run. */
     private static final Pattern NOT_INHERITED =
@@ -65,12 +74,21 @@ final class Preparation {
         if (untilExit) {
             command.add(UNTIL_END_OF_INPUT);
         }
-        Process process = builder(command, cache).start();
+        File log = logFile(cache).toFile();
+        if (log.length() > MAX_LOG_BYTES) {
+            Files.write(log.toPath(), new byte[0]);
+        }
+        Process process =
+                builder(command, cache).redirectOutput(Redirect.appendTo(log)).start();
         if (untilExit) {
             // If this process is killed, the operating system closes the pipe instead
             Runtime.getRuntime().addShutdownHook(new Thread(() -> abort(process)));
         }
         return process;
+    }
+
+    static Path logFile(UserCache cache) {
+        return cache.directory().resolve("preparation.log");
     }
 
     private static void abort(Process process) {
@@ -87,11 +105,16 @@ final class Preparation {
 
     /** Takes the jar, the cache directory, and optionally {@value #UNTIL_END_OF_INPUT}. */
     public static void main(String[] args) {
+        UserCache.printFailures();
+        System.out.println(Instant.now() + " Preparing " + args[0]);
         Preparation preparation = new Preparation(
                 Path.of(args[0]), UserCache.open(Path.of(args[1])).orElseThrow());
         Runtime.getRuntime().addShutdownHook(new Thread(preparation::cleanUp));
         CompletableFuture.delayedExecutor(MAX_DURATION.toSeconds(), TimeUnit.SECONDS, Runnable::run)
-                .execute(() -> System.exit(1));
+                .execute(() -> {
+                    System.out.println("Giving up after " + MAX_DURATION.toMinutes() + " minutes");
+                    System.exit(1);
+                });
         if (List.of(args).contains(UNTIL_END_OF_INPUT)) {
             Thread watcher = new Thread(Preparation::exitAtEndOfInput, "standard-input");
             watcher.setDaemon(true);
@@ -127,7 +150,7 @@ final class Preparation {
     private void train(Path extracted, Path archive) throws IOException {
         Path files = createTemporaryDirectory();
         ProcessBuilder server = builder(Training.command(extracted, archive, files), cache);
-        Training.run(launch(server.redirectOutput(Redirect.PIPE)), line -> {});
+        Training.run(launch(server.redirectOutput(Redirect.PIPE)), System.out::println);
         FileTrees.delete(files);
     }
 
@@ -189,7 +212,7 @@ final class Preparation {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(cache.directory().toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(Redirect.DISCARD);
+                .redirectOutput(Redirect.INHERIT);
         keepInherited(builder.environment());
         return builder;
     }

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 final class Training {
 
     private static final String READY = "POLYQUEUE_URL=";
+    private static final long LAST_LINES_MILLIS = 5_000;
 
     /**
      * An AOT cache also holds profiles of the methods that have been called a few hundred times. An older archive holds
@@ -67,9 +68,19 @@ final class Training {
             }
         } finally {
             server.onExit().join();
+            awaitLastLines(rest);
         }
         if (server.exitValue() != 0) {
             throw new IOException("The server exited with status " + server.exitValue());
+        }
+    }
+
+    /** They may explain a failure. The wait is bounded, because a child process can keep the pipe open. */
+    private static void awaitLastLines(Thread reader) {
+        try {
+            reader.join(LAST_LINES_MILLIS);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -53,6 +53,8 @@ public final class UserCache {
     /** One instance per directory, because closing a second channel to a file releases all locks on it. */
     private static final Map<Path, UserCache> OPEN = new HashMap<>();
 
+    private static volatile Level failureLevel = Level.DEBUG;
+
     private final Path directory;
     private final Path entries;
     private final FileChannel locks;
@@ -300,8 +302,13 @@ public final class UserCache {
         return value == null || value.isBlank() ? null : value;
     }
 
+    /** Shows why the cache fails, for a process whose only job is to fill it. Others can do without the cache. */
+    static void printFailures() {
+        failureLevel = Level.WARNING;
+    }
+
     static <T> Optional<T> failed(Exception failure) {
-        System.getLogger(UserCache.class.getName()).log(Level.DEBUG, "Cannot use the cache", failure);
+        System.getLogger(UserCache.class.getName()).log(failureLevel, "Cannot use the cache", failure);
         return Optional.empty();
     }
 }

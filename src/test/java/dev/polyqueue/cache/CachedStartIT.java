@@ -11,6 +11,7 @@ import dev.polyqueue.testing.TestEnvironment;
 import dev.polyqueue.testing.TestPostgres;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ class CachedStartIT {
     private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final String MIGRATED = "Migrated the database schema";
+    private static final String LOG = "polyqueue/preparation.log";
 
     @TempDir
     private Path caches;
@@ -79,6 +81,7 @@ class CachedStartIT {
         Process preparation = prepare.start();
         await().atMost(PATIENCE).until(() -> !preparation.isAlive());
         assertThat(preparation.exitValue()).isZero();
+        assertThat(caches.resolve(LOG)).content().contains("POLYQUEUE_URL=");
 
         // With these options, Java exits if the archive does not fit
         List<String> command = jar.command(List.of(
@@ -95,6 +98,22 @@ class CachedStartIT {
         assertThat(jar.command(List.of())).containsExactly(CachedJar.JAVA, "-jar", extracted.toString());
         truncate(extracted);
         assertThat(jar.command(List.of())).isEqualTo(plain);
+    }
+
+    @Test
+    void aFailedPreparationLeavesItsReasonInALog() throws IOException {
+        Path missing = caches.resolve("no-such-directory");
+        ProcessBuilder prepare = TestEnvironment.process(
+                CachedJar.JAVA, "-Djava.io.tmpdir=" + missing, "-jar", JAR.toString(), "prepare");
+        prepare.environment().putAll(Map.of("XDG_CACHE_HOME", caches.toString(), "LOCALAPPDATA", caches.toString()));
+
+        Process preparation = prepare.start();
+        await().atMost(PATIENCE).until(() -> !preparation.isAlive());
+
+        assertThat(preparation.getErrorStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("preparation.log");
+        assertThat(caches.resolve(LOG)).content().contains(missing.toString(), "Preparation.train");
     }
 
     private static void aPreparationThatIsGivenUpLeavesNoProcess(UserCache cache) throws IOException {
