@@ -17,7 +17,7 @@ import org.springframework.boot.SpringApplication;
  * <p>{@code -XX:+ExitOnOutOfMemoryError} cannot be enabled at run time, and does not cover direct memory. Tomcat,
  * Spring and our own code may catch an {@link OutOfMemoryError}, often wrapped in another exception, but they all log
  * it. A Logback filter therefore detects it, even at disabled log levels. Code that swallows an exception must log it
- * at least at {@code debug}.
+ * at least at {@code debug}, as {@link dev.polyqueue.engine.transaction.FailureLog} does.
  */
 public final class FatalErrors {
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.testing;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -41,6 +42,15 @@ public final class LogCapture implements BeforeEachCallback, AfterEachCallback {
     public List<String> lines() {
         return events().stream()
                 .map(event -> event.getLevel() + " " + event.getFormattedMessage())
+                .toList();
+    }
+
+    /** The warnings that have a stack trace, as their message, a colon and the exception's message. */
+    public List<String> warningsWithStackTrace() {
+        return List.copyOf(events()).stream()
+                .filter(event -> event.getLevel() == Level.WARN && event.getThrowableProxy() != null)
+                .map(event -> event.getFormattedMessage() + ": "
+                        + event.getThrowableProxy().getMessage())
                 .toList();
     }
 }

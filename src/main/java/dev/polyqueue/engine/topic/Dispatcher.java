@@ -2,7 +2,6 @@ package dev.polyqueue.engine.topic;
 
 import static dev.polyqueue.engine.topic.PushLeases.LEASE_MILLIS;
 
-import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.ClockRegistry;
@@ -11,6 +10,7 @@ import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.InFlightPushes.Permit;
 import dev.polyqueue.engine.topic.PushAttemptRunner.Result;
 import dev.polyqueue.engine.topic.PushAttemptRunner.Retry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,6 +42,7 @@ import org.springframework.stereotype.Component;
 public final class Dispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
+    private static final FailureLog failures = new FailureLog(Dispatcher.class);
     private static final int MAX_PER_SUBSCRIPTION = 100;
     /** The most due pushes that one round reads. Each subscription still gets at least one. */
     private static final int MAX_PER_ROUND = 2_000;
@@ -157,16 +158,13 @@ public final class Dispatcher implements AutoCloseable {
             } catch (InterruptedException stop) {
                 return;
             } catch (RuntimeException e) {
-                log.debug("Cannot dispatch pushes", e);
-                if (!closed && !isOutage(e)) { // the connection pool reports outages
-                    log.warn("Cannot push topic messages to subscriptions: {}", e.getMessage());
+                if (closed) {
+                    log.debug("The dispatcher was stopped during a round", e);
+                } else {
+                    failures.log(e, "Cannot push topic messages to subscriptions");
                 }
             }
         }
-    }
-
-    private static boolean isOutage(RuntimeException failure) {
-        return failure instanceof StoreUnavailableException || failure.getCause() instanceof StoreUnavailableException;
     }
 
     private void dispatch() {
@@ -264,8 +262,7 @@ public final class Dispatcher implements AutoCloseable {
         private void reserve(DueSubscription due, List<DuePush> pushes) {
             for (DuePush push : pushes) {
                 if (inFlight.isTooLarge(push.bytes())) {
-                    var unused =
-                            store.postponeTooLarge(push, due.topic, due.now).thenRun(Dispatcher.this::wake);
+                    wakeAfter(store.postponeTooLarge(push, due.topic, due.now));
                     continue;
                 }
                 Permit permit = inFlight.reserve(due.subscription.endpoint(), push.bytes())
@@ -298,8 +295,7 @@ public final class Dispatcher implements AutoCloseable {
             InFlightPush attempt = new InFlightPush(push, due.lease(), leased.permit);
             if (!throttle.tryAcquire(push, clocks.now(push.topic().account()))) {
                 // Other threads used up this second's rate limit while the push was being leased.
-                var unused =
-                        store.postpone(due.lease(), due.failures(), due.dueAt()).thenRun(Dispatcher.this::wake);
+                wakeAfter(store.postpone(due.lease(), due.failures(), due.dueAt()));
             } else if (inFlight.begin(attempt)) {
                 reserved.remove(due.lease());
                 started = true;
@@ -308,12 +304,20 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
+    private void wakeAfter(CompletableFuture<?> postponed) {
+        failures.watch(postponed.thenRun(this::wake), "Cannot postpone a push");
+    }
+
     /** Starts a push. If its outcome cannot be stored, it is due again when its lease expires. */
     void start(InFlightPush attempt) {
-        var unused = CompletableFuture.completedFuture(attempt.push())
+        CompletableFuture<?> ended = CompletableFuture.completedFuture(attempt.push())
                 .thenCompose(attemptRunner::attempt)
                 .thenCompose(result -> settle(attempt, result))
                 .whenComplete((settled, failure) -> finish(attempt));
+        failures.watch(
+                ended,
+                "Cannot complete a push to the subscription {}",
+                attempt.push().subscription().name());
     }
 
     private CompletableFuture<Boolean> settle(InFlightPush attempt, Result result) {
@@ -355,8 +359,8 @@ public final class Dispatcher implements AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             log.debug(
                     "Cannot release the pushes in progress. Other servers will take them over when their"
-                            + " leases expire: {}",
-                    e.getMessage());
+                            + " leases expire",
+                    e);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.polyqueue.engine.topic.InFlightPushes.Permit;
 import dev.polyqueue.engine.topic.InFlightPushes.Running;
 import dev.polyqueue.engine.topic.PushAttemptRunner.Result;
 import dev.polyqueue.engine.topic.PushAttemptRunner.Retry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,8 @@ import java.util.function.Predicate;
  * <p>A subscription that keeps it waiting for too long is left to the {@link Dispatcher}, and not waited for again.
  */
 final class FastForward {
+
+    private static final FailureLog failures = new FailureLog(FastForward.class);
 
     /**
      * The most pushes leased per subscription at a time. Any others are attempted afterwards, later than they were due.
@@ -182,8 +185,10 @@ final class FastForward {
             synchronized (this) {
                 DuePush first = waiting.peek();
                 if (first == null) {
-                    CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new))
-                            .whenComplete((stored, failure) -> done.complete(null));
+                    failures.watch(
+                            CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new))
+                                    .whenComplete((stored, failure) -> done.complete(null)),
+                            "Cannot store the outcome of a push");
                     settled.clear();
                     return;
                 }
@@ -207,7 +212,8 @@ final class FastForward {
                     .execute(() -> step(done, timeIsUp ? System.nanoTime() : since));
             return;
         }
-        store.read(reserved.stream().map(Reserved::push).toList())
+        CompletableFuture<?> stepped = store.read(
+                        reserved.stream().map(Reserved::push).toList())
                 .thenComposeAsync(publications -> startAll(reserved, publications), executor)
                 .whenCompleteAsync(
                         (ended, failure) -> {
@@ -218,6 +224,7 @@ final class FastForward {
                             }
                         },
                         executor);
+        failures.watch(stepped, "Cannot attempt the pushes that an advanced clock has made due");
     }
 
     /** Releases the permits and fails the run. The pushes become due again when their leases expire. */
@@ -276,9 +283,9 @@ final class FastForward {
             return false;
         }
         try {
-            started.add(new Running(
-                    reserved.subscription.id(),
-                    attemptRunner.attempt(push).thenCompose(result -> end(due, attempt, result))));
+            CompletableFuture<?> ended = attemptRunner.attempt(push).thenCompose(result -> end(due, attempt, result));
+            failures.watch(ended, "Cannot complete a push to the subscription {}", reserved.subscription.name());
+            started.add(new Running(reserved.subscription.id(), ended));
             return true;
         } catch (RuntimeException cannotFindQueue) {
             inFlight.end(attempt);

@@ -8,6 +8,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.InFlightPushes.InFlightPush;
 import dev.polyqueue.engine.topic.Push.Outcome;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +19,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -27,7 +26,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class PushAttemptRunner {
 
-    private static final Logger log = LoggerFactory.getLogger(PushAttemptRunner.class);
+    private static final FailureLog failureLog = new FailureLog(PushAttemptRunner.class);
     private static final CompletableFuture<?> READY = CompletableFuture.completedFuture(null);
 
     /** How long a push waits if the server is overloaded or the database fails. */
@@ -140,10 +139,10 @@ final class PushAttemptRunner {
         }
         return READY.thenCompose(ready -> pushSender(push).send(push))
                 .exceptionally(failure -> {
-                    log.debug(
-                            "Cannot push a message to the subscription {}: {}",
-                            push.subscription().name(),
-                            failure.toString());
+                    failureLog.log(
+                            failure,
+                            "Cannot push a message to the subscription {}",
+                            push.subscription().name());
                     return AttemptResult.failed(null);
                 })
                 .thenApply(sent -> switch (sent.status()) {
@@ -203,7 +202,7 @@ final class PushAttemptRunner {
                 .exceptionallyCompose(failure -> {
                     // The subscriber is not at fault, so no retry is used up. If the commit did succeed, the lease is
                     // gone and this changes nothing.
-                    log.debug("Cannot push a message to the queue {}: {}", queue.name(), failure.toString());
+                    failureLog.log(failure, "Cannot push a message to the queue {}", queue.name());
                     return store.postpone(attempt.lease(), push.failureCounts(), now(push) + UNAVAILABLE_MILLIS);
                 });
     }

@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(BatchExecutor.class);
+    private static final FailureLog failures = new FailureLog(BatchExecutor.class);
     private static final int MAX_BATCH_ROWS = 500;
     private static final long MAX_BATCH_BYTES = 1 << 20;
     private static final int MAX_WAITING_JOBS = 20_000;
@@ -281,6 +282,8 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             SQLException sql = Outage.sql(failure);
             if (sql == null) {
                 log.error("Cannot execute a batch of {} requests", jobs, failure);
+            } else if (!TransactionRetry.isUnavailability(failure)) {
+                failures.log(failure, "The database refused a batch of {} requests", jobs);
             } else if (Outage.of(failure) == null && !closed) { // the connection pool reports outages, once for all
                 log.warn("The database failed to execute a batch of {} requests: {}", jobs, sql.getMessage());
             }

@@ -92,7 +92,8 @@ public final class TransactionRetry implements MethodInterceptor {
                 && !GENERATED_KEY.matcher(Outage.reason(sql)).find();
     }
 
-    private static boolean isUnavailability(Throwable failure) {
+    /** Whether an outage, a lock or a timeout has made a correct statement fail. */
+    static boolean isUnavailability(Throwable failure) {
         return !(failure instanceof EngineException)
                 && (Outage.of(failure) != null || isLockConflict(failure) || STATEMENT_TIMEOUT.equals(state(failure)));
     }

@@ -2,8 +2,7 @@ package dev.polyqueue.platform.cluster;
 
 import dev.polyqueue.engine.time.SteadyClock;
 import dev.polyqueue.engine.time.SteadyClock.ReferenceTime;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.polyqueue.engine.transaction.FailureLog;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -14,7 +13,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class ClockLifecycle implements SmartLifecycle {
 
-    private static final Logger log = LoggerFactory.getLogger(ClockLifecycle.class);
+    private static final FailureLog failures = new FailureLog(ClockLifecycle.class);
 
     private final SteadyClock clock;
     private final ReferenceTime reference;
@@ -43,7 +42,7 @@ final class ClockLifecycle implements SmartLifecycle {
         try {
             clock.stopFollowing(reference);
         } catch (RuntimeException e) {
-            log.debug("Cannot record the time at shutdown: {}", e.getMessage());
+            failures.log(e, "Cannot record the time at shutdown");
         }
     }
 

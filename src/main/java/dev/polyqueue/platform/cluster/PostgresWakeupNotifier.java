@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.cluster;
 
-import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.queue.WakeupNotifier;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -20,9 +20,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
@@ -34,6 +32,7 @@ import org.springframework.transaction.support.TransactionOperations;
 final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresWakeupNotifier.class);
+    private static final FailureLog failures = new FailureLog(PostgresWakeupNotifier.class);
     private static final int IDS_PER_NOTICE = 350; // a payload has less than 8,000 bytes
     /** The payload that announces a change to queues. Any other number is a queue ID. */
     private static final long QUEUES = 0;
@@ -124,12 +123,12 @@ final class PostgresWakeupNotifier implements WakeupNotifier, AutoCloseable {
             while (!closed) {
                 try {
                     loop.run();
-                } catch (SQLException | DataAccessException | TransactionException | EngineException outage) {
-                    log.debug(
-                            "Notifications between servers (LISTEN, NOTIFY) failed, trying again: {}",
-                            outage.getMessage());
-                } catch (RuntimeException bug) {
-                    log.error("Unexpected error while handling notifications between servers, trying again", bug);
+                } catch (SQLException | RuntimeException failure) {
+                    if (closed) {
+                        log.debug("Notifications between servers were stopped", failure);
+                    } else {
+                        failures.log(failure, "Notifications between servers (LISTEN, NOTIFY) failed, trying again");
+                    }
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             }

@@ -1,13 +1,12 @@
 package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.transaction.DiskSpace;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.platform.postgres.Disk;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,7 +16,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 /** Refuses new messages before they fill the disk of the bundled PostgreSQL, and frees space when it is nearly full. */
 final class BundledDiskSpace implements DiskSpace {
 
-    private static final Logger log = LoggerFactory.getLogger(BundledDiskSpace.class);
+    private static final FailureLog failures = new FailureLog(BundledDiskSpace.class);
     private static final Duration VACUUM_TIMEOUT = Duration.ofMinutes(10);
     private static final String DISK_FULL_STATE = "53100";
 
@@ -97,7 +96,7 @@ final class BundledDiskSpace implements DiskSpace {
                     .query((row, n) -> row.getLong("reusable"))
                     .single());
         } catch (SQLException | DataAccessException e) {
-            log.debug("Cannot reclaim disk space", e); // the connection pool reports outages
+            failures.log(e, "Cannot reclaim disk space");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.polyqueue.platform.http;
 
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.MemoryBudget.Reservation;
+import dev.polyqueue.engine.transaction.FailureLog;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -35,6 +36,7 @@ import org.springframework.http.HttpHeaders;
 public final class Exchange implements AsyncListener {
 
     private static final Logger log = LoggerFactory.getLogger(Exchange.class);
+    private static final FailureLog failures = new FailureLog(Exchange.class);
     private static final String ATTRIBUTE = Exchange.class.getName();
 
     /** Tomcat copies what the socket does not take at once, so a large response is written in pieces. */
@@ -178,10 +180,15 @@ public final class Exchange implements AsyncListener {
         }
         watchForHangUp();
         // The completing thread serves many requests, and must not render them
-        pending.whenComplete((value, failure) -> resume(context, resumed -> {
-            waited = true;
-            write();
-        }));
+        pending.whenComplete((value, failure) -> {
+            boolean willRespond = resume(context, resumed -> {
+                waited = true;
+                write();
+            });
+            if (!willRespond && failure != null) {
+                failures.log(failure, "A request failed after its connection was closed");
+            }
+        });
     }
 
     private AsyncContext startAsync() {
@@ -265,13 +272,17 @@ public final class Exchange implements AsyncListener {
      * outside a dispatch, not even in {@link AsyncContext#start}. Tomcat would reuse its objects meanwhile: a failure
      * would hit another connection, and the thread could take the next request's event for its own, which would then
      * never get its response.
+     *
+     * @return false if the exchange is over
      */
-    void resume(AsyncContext context, Consumer<AsyncContext> task) {
+    boolean resume(AsyncContext context, Consumer<AsyncContext> task) {
         resumption = task;
         try {
             context.dispatch("/");
+            return true;
         } catch (IllegalStateException over) {
             log.debug("A request ended before it was resumed", over);
+            return false;
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.http;
 
+import dev.polyqueue.engine.transaction.FailureLog;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class StreamedResponse implements WriteListener {
 
     private static final Logger log = LoggerFactory.getLogger(StreamedResponse.class);
+    private static final FailureLog failures = new FailureLog(StreamedResponse.class);
 
     private final Exchange exchange;
     private volatile AsyncContext context;
@@ -86,7 +88,7 @@ public final class StreamedResponse implements WriteListener {
         context = resumed;
         waiting = false;
         if (failure != null) {
-            log.error("A streamed response ended early", failure);
+            failures.log(failure, "A streamed response ended early");
             end();
         } else if (part.isEmpty()) {
             end();

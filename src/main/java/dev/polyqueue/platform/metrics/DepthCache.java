@@ -5,12 +5,11 @@ import dev.polyqueue.engine.message.search.QueueDepths.Depth;
 import dev.polyqueue.engine.message.search.QueueDepths.Move;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
@@ -21,7 +20,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class DepthCache {
 
-    private static final Logger log = LoggerFactory.getLogger(DepthCache.class);
+    private static final FailureLog failures = new FailureLog(DepthCache.class);
     private static final Pacing COUNT_PACING = Pacing.times(100);
 
     /**
@@ -62,8 +61,8 @@ public final class DepthCache {
         try {
             long now = clock.now();
             return new Snapshot(number, now, source.depths(), source.moves());
-        } catch (RuntimeException unavailable) {
-            log.debug("Cannot count the messages in the queues", unavailable);
+        } catch (RuntimeException failure) {
+            failures.log(failure, "Cannot count the messages in the queues");
             return null;
         }
     }

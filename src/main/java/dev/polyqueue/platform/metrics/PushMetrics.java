@@ -7,6 +7,7 @@ import dev.polyqueue.engine.topic.PushObserver;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.transaction.FailureLog;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -20,8 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Exports the topic metrics: publications on this server and the outcomes of push attempts. The first topics to be used
@@ -32,7 +31,7 @@ final class PushMetrics implements PushObserver, MultiCollector {
     private static final String PUBLISHED = "polyqueue_topic_published_messages";
     private static final String SKIPPED = "polyqueue_topic_skipped_pushes";
     private static final String PUSHES = "polyqueue_topic_pushes";
-    private static final Logger log = LoggerFactory.getLogger(PushMetrics.class);
+    private static final FailureLog failures = new FailureLog(PushMetrics.class);
     private static final Outcome[] OUTCOMES = Outcome.values();
 
     private final int max;
@@ -122,8 +121,8 @@ final class PushMetrics implements PushObserver, MultiCollector {
                     ownSeries.remove(id);
                 }
             });
-        } catch (RuntimeException unavailable) {
-            log.debug("Cannot check which topics still exist, so their metrics may be out of date", unavailable);
+        } catch (RuntimeException failure) {
+            failures.log(failure, "Cannot check which topics still exist, so their metrics may be out of date");
         }
     }
 

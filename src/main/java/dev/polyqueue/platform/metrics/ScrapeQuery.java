@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.metrics;
 
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,8 @@ import org.springframework.core.task.SimpleAsyncTaskExecutor;
  * not responding.
  */
 final class ScrapeQuery<T> {
+
+    private static final FailureLog failures = new FailureLog(ScrapeQuery.class);
 
     /** Prometheus gives a scrape ten seconds by default, and a scrape has two such queries. */
     private static final long MAX_WAIT_SECONDS = 4;
@@ -30,6 +33,7 @@ final class ScrapeQuery<T> {
             return Optional.empty();
         }
         latest = CompletableFuture.supplyAsync(query, threads);
+        failures.watch(latest, "A query for the metrics failed"); // perhaps after the scrape has stopped waiting
         return latest.copy()
                 .completeOnTimeout(Optional.empty(), MAX_WAIT_SECONDS, TimeUnit.SECONDS)
                 .join();

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.push;
 
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
@@ -19,6 +20,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public class PushClient implements AutoCloseable {
+
+    private static final FailureLog failures = new FailureLog(PushClient.class);
 
     private static final String SUSPENDED = "a kept server does not push messages between test runs";
 
@@ -87,7 +90,7 @@ public class PushClient implements AutoCloseable {
             unanswered.remove(exchange);
         });
         // Checks the host for every push, because the HTTP client resolves it only for new connections.
-        var unusedSend = policy.lookUp(host)
+        CompletableFuture<?> sending = policy.lookUp(host)
                 .thenAcceptAsync(
                         refusal -> {
                             Supplier<PushRequest> wanted = pending.getAndSet(null);
@@ -103,6 +106,7 @@ public class PushClient implements AutoCloseable {
                         exchange.fail(failure);
                     }
                 });
+        failures.watch(sending, "Cannot send a request to the host {}", host);
     }
 
     /** Aborts the exchanges in progress. Until {@link #resume}, new ones fail without sending a request. */

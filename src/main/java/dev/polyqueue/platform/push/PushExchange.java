@@ -1,6 +1,7 @@
 package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.push.PushResponse.Ending;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One request and its response, for {@link PushClient}. Its futures complete on threads that must not block. */
 public final class PushExchange {
+
+    private static final FailureLog failures = new FailureLog(PushExchange.class);
 
     /** About this much of a body is kept without asking for room. */
     private static final int SMALL_BYTES = 64 << 10;
@@ -87,13 +90,14 @@ public final class PushExchange {
 
     /** Runs an action after a time, unless the exchange has ended by then. */
     public void after(Duration time, Runnable action) {
-        var unused = ended.thenApply(response -> false)
+        CompletableFuture<?> done = ended.thenApply(response -> false)
                 .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(late -> {
                     if (late) {
                         action.run();
                     }
                 });
+        failures.watch(done, "Cannot end a push after its timeout");
     }
 
     /** Ends the exchange if it has no connection after this time. */
@@ -130,11 +134,12 @@ public final class PushExchange {
 
     /** Runs an action if the exchange fails, or if the endpoint responds without having read the request. */
     void onFailure(Runnable action) {
-        var unused = ended.thenAccept(response -> {
+        CompletableFuture<?> done = ended.thenAccept(response -> {
             if (response.ending() != Ending.COMPLETE || !isSent()) {
                 action.run();
             }
         });
+        failures.watch(done, "Cannot clean up after a failed push");
     }
 
     void fail(Throwable failure) {

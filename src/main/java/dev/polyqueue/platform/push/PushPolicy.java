@@ -2,6 +2,7 @@ package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.AccountWarningLog;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class PushPolicy implements DnsResolver {
 
     private static final Logger log = LoggerFactory.getLogger(PushPolicy.class);
+    private static final FailureLog failures = new FailureLog(PushPolicy.class);
 
     private final HostAllowList allowList;
     private final DnsResolver dns;
@@ -92,7 +94,7 @@ public final class PushPolicy implements DnsResolver {
     public void warnIfForbidden(TopicKey topic, Subscription.Draft subscription) {
         String host = hostOf(subscription.endpoint());
         if (host != null && allowList.privateNetworks()) {
-            var unused = lookUp(host).thenAccept(failure -> {
+            CompletableFuture<?> warned = lookUp(host).thenAccept(failure -> {
                 if (failure instanceof ForbiddenHostException) {
                     String warning = "Subscription %s to topic %s will not receive messages: %s"
                             .formatted(subscription.name(), topic.name(), failure.getMessage());
@@ -100,6 +102,7 @@ public final class PushPolicy implements DnsResolver {
                     warnings.add(topic.account(), warning);
                 }
             });
+            failures.watch(warned, "Cannot check the host {}", host);
         }
     }
 
@@ -129,8 +132,11 @@ public final class PushPolicy implements DnsResolver {
         try {
             resolve(host);
             return null;
-        } catch (UnknownHostException | RuntimeException refused) {
+        } catch (UnknownHostException refused) {
             return refused;
+        } catch (RuntimeException bug) {
+            failures.log(bug, "Cannot check the host {}", host);
+            return bug;
         }
     }
 

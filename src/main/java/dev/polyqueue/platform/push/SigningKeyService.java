@@ -2,9 +2,8 @@ package dev.polyqueue.platform.push;
 
 import dev.polyqueue.engine.secret.ClusterSecretService;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
@@ -14,7 +13,7 @@ import org.springframework.util.function.SingletonSupplier;
 @Service
 public class SigningKeyService {
 
-    private static final Logger log = LoggerFactory.getLogger(SigningKeyService.class);
+    private static final FailureLog failures = new FailureLog(SigningKeyService.class);
 
     private final ClusterSecretService secrets;
     private final CompletableFuture<Void> prepared = new CompletableFuture<>();
@@ -40,7 +39,7 @@ public class SigningKeyService {
         try {
             key.obtain();
         } catch (RuntimeException e) {
-            log.debug("Cannot prepare the signing key; will try again when it is first used", e);
+            failures.log(e, "Cannot prepare the signing key; will try again when it is first used");
         } finally {
             prepared.complete(null);
         }

@@ -16,6 +16,7 @@ import dev.polyqueue.engine.topic.Push.Outcome;
 import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.TopicFixture.StoredPush;
+import dev.polyqueue.testing.LogCapture;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** How messages get from a topic to its subscriptions. On a server of its own, since it moves the clock. */
@@ -44,6 +46,12 @@ class PushIT {
     private static final Duration PATIENTLY = Duration.ofMinutes(1);
     private static TestServer server;
     private static TopicFixture engine;
+
+    @RegisterExtension
+    final LogCapture attemptLog = new LogCapture(PushAttemptRunner.class);
+
+    @RegisterExtension
+    final LogCapture dispatcherLog = new LogCapture(Dispatcher.class);
 
     @BeforeAll
     static void start() {
@@ -627,6 +635,34 @@ class PushIT {
         engine.publish(topic, "x", null);
         await().untilAsserted(() -> assertThat(PUSH_SENDER.outcomes("throws")).containsExactly(Outcome.FAILED));
         assertThat(engine.stored(topic)).hasSize(1);
+        assertThat(attemptLog.warningsWithStackTrace())
+                .contains("Cannot push a message to the subscription s: on purpose");
+        engine.topics.delete(topic.key());
+    }
+
+    @Test
+    void anExceptionAfterAPushIsLogged() {
+        PUSH_SENDER.answer(TestPushSender.UNREPORTABLE, true);
+
+        engine.publish(engine.createFor(TestPushSender.UNREPORTABLE, RetrySchedule.BACKOFF), "x", null);
+
+        await().untilAsserted(() -> assertThat(dispatcherLog.warningsWithStackTrace())
+                .contains("Cannot complete a push to the subscription s: on purpose"));
+    }
+
+    @Test
+    void anExceptionDuringAPushToAQueueIsLogged() {
+        Topic topic = engine.subscribe(
+                engine.create(), "s", new Endpoint(TestPushSender.UNWRITABLE, "late"), RetrySchedule.BACKOFF, null);
+        engine.publish(topic, "x", null);
+        await().until(() -> PUSH_SENDER.outcomes(TestPushSender.UNWRITABLE).contains(Outcome.FAILED));
+
+        engine.queue(topic, "late");
+        engine.clock.advance(Duration.ofSeconds(30));
+
+        await().untilAsserted(() -> assertThat(attemptLog.warningsWithStackTrace())
+                .contains("Cannot push a message to the queue late: on purpose"));
+        engine.topics.delete(topic.key());
     }
 
     @Test

@@ -23,6 +23,12 @@ final class TestPushSender implements PushSender {
     /** The address of subscriptions that get one push a second. */
     static final String THROTTLED = "throttled";
 
+    /** The address of subscriptions for whose queue no message can be written. */
+    static final String UNWRITABLE = "unwritable";
+
+    /** The address of subscriptions whose outcomes cannot be reported. */
+    static final String UNREPORTABLE = "unreportable";
+
     private final Map<String, Function<Push, CompletableFuture<Boolean>>> endpoints = new ConcurrentHashMap<>();
     private final Map<String, List<Push>> tries = new ConcurrentHashMap<>();
     private final Map<String, List<Push.Outcome>> outcomes = new ConcurrentHashMap<>();
@@ -60,6 +66,9 @@ final class TestPushSender implements PushSender {
     @Override
     public NewMessage write(Push push, Queue queue) {
         Publication.Draft draft = push.publication().draft();
+        if (push.subscription().endpoint().address().equals(UNWRITABLE)) {
+            throw new UnsupportedOperationException("on purpose");
+        }
         if (push.subscription().endpoint().address().equals(ENVELOPED)) {
             return NewMessage.standard(draft.body().clone(), draft.attributes(), 0);
         }
@@ -90,6 +99,9 @@ final class TestPushSender implements PushSender {
 
     @Override
     public void ended(Push push, Push.Outcome outcome, @Nullable String reason) {
+        if (push.subscription().endpoint().address().equals(UNREPORTABLE)) {
+            throw new UnsupportedOperationException("on purpose");
+        }
         outcomes(push.subscription().endpoint().address()).add(outcome);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.StoreUnavailableException;
+import dev.polyqueue.testing.LogCapture;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
@@ -17,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BatchExecutorTest {
 
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+    private static final String UNDEFINED_COLUMN = "42703";
 
     private static final class NamedJob extends Job<String> {
 
@@ -44,6 +47,9 @@ class BatchExecutorTest {
     private final Semaphore gate = new Semaphore(1);
     private volatile String commitFailure;
     private BatchExecutor<NamedJob> executor = executor(MAX_WAIT);
+
+    @RegisterExtension
+    final LogCapture log = new LogCapture(BatchExecutor.class);
 
     @AfterEach
     void close() {
@@ -66,6 +72,17 @@ class BatchExecutorTest {
         assertFails(jobs.get(1));
         assertSucceeds(jobs.get(2));
         assertThat(committed).containsExactly("first", "a", "c");
+    }
+
+    @Test
+    void aRefusedStatementIsLoggedOnceWithItsStackTrace() {
+        failures.put("a", UNDEFINED_COLUMN);
+
+        assertFails(submit(new NamedJob(1, "a")));
+        assertFails(submit(new NamedJob(1, "a")));
+
+        assertThat(log.warningsWithStackTrace())
+                .containsOnlyOnce("The database refused a batch of 1 requests: no such column");
     }
 
     @ParameterizedTest
@@ -162,6 +179,9 @@ class BatchExecutorTest {
     }
 
     private static void fail(String state) {
+        if (UNDEFINED_COLUMN.equals(state)) { // a class of its own, which no other test has had logged
+            throw new UnsupportedOperationException("no such column", new SQLException("made up", state));
+        }
         if (state != null) {
             throw new IllegalStateException(new SQLException("made up", state));
         }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.api.mns.conformance.Receiver;
 import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.LogCapture;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,6 +28,7 @@ import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +40,9 @@ class PushClientTest {
     private final List<String> queries = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> dnsAnswers = new CompletableFuture<>();
     private final List<PushClient> clients = new ArrayList<>();
+
+    @RegisterExtension
+    final LogCapture log = new LogCapture(PushClient.class);
 
     @AfterEach
     void close() {
@@ -52,6 +57,17 @@ class PushClientTest {
 
         assertThat(receiver.posts().get(0).target()).isEqualTo("/x?y");
         assertThat(receiver.posts().get(0).header("host")).isEqualTo("my_service:" + receiver.port());
+    }
+
+    @Test
+    void aRequestThatCannotBeBuiltIsLogged() {
+        open().post("my_service", LONG, () -> {
+                    throw new UnsupportedOperationException("a bug");
+                })
+                .join();
+
+        await().untilAsserted(() -> assertThat(log.warningsWithStackTrace())
+                .contains("Cannot send a request to the host my_service: a bug"));
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.metrics.DepthCache;
 import dev.polyqueue.platform.metrics.DepthCache.Snapshot;
 import dev.polyqueue.platform.metrics.MessageEventCounter;
@@ -38,6 +39,8 @@ import org.springframework.stereotype.Component;
 @Component
 @ConditionalOnConsole
 public final class QueueCountCache {
+
+    private static final FailureLog failures = new FailureLog(QueueCountCache.class);
 
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
     private static final Duration MAX_WAIT = Duration.ofMillis(100);
@@ -86,6 +89,7 @@ public final class QueueCountCache {
         synchronized (this) {
             if (running.isDone()) {
                 running = readPool.submit(this::count);
+                failures.watch(running, "Cannot count messages for the console"); // it may outlast every caller
                 runningDeadline = Deadline.after(MAX_WAIT);
             }
             count = running;

@@ -4,6 +4,7 @@ import dev.polyqueue.admin.console.message.MessageView;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.SearchPage;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
@@ -11,8 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Produces the chunks of an export file, with one JSON message per line and no message twice. */
@@ -24,7 +23,7 @@ final class MessageExport {
         SearchPage next(@Nullable MessagePosition after);
     }
 
-    private static final Logger log = LoggerFactory.getLogger(MessageExport.class);
+    private static final FailureLog failures = new FailureLog(MessageExport.class);
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final Source source;
@@ -61,11 +60,11 @@ final class MessageExport {
      * The chunk in place of one that could not be read. The status has been sent, so only the last line can report the
      * failure.
      */
-    Optional<byte[]> failure(Throwable outage) {
+    Optional<byte[]> failure(Throwable cause) {
         if (finished) {
             return Optional.empty();
         }
-        log.debug("An export failed", outage);
+        failures.log(cause, "An export failed");
         finished = true;
         String line = JSON.writeValueAsString(Map.of(
                 "error", "This file is incomplete because the database did not respond. Export the messages again"));

@@ -14,6 +14,7 @@ import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Dispatcher;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.http.BeforeWebServer;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnTestTools
 class TestAccountConfiguration {
+
+    private static final FailureLog failures = new FailureLog(TestAccountConfiguration.class);
 
     private static final Duration MAX_WAIT_FOR_ENDPOINTS = Duration.ofSeconds(20);
 
@@ -75,7 +78,9 @@ class TestAccountConfiguration {
         // Returning a clock waits for the account executor, so it must not run there.
         return new AccountUsageTracker(
                 System::nanoTime,
-                unused -> testToolsPool.run(() -> clocks.returnUnused(unused)),
+                unused -> failures.watch(
+                        testToolsPool.run(() -> clocks.returnUnused(unused)),
+                        "Cannot return unused clocks to real time"),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, accountExecutor));
     }
 

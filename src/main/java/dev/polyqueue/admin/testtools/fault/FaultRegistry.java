@@ -12,6 +12,7 @@ import dev.polyqueue.api.dispatch.FaultInjector;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.testtools.ServerState;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The faults of all accounts on this server. If several match a request, the oldest one applies. */
 public final class FaultRegistry implements FaultInjector, MappingObserver, AccountState, ServerState {
+
+    private static final FailureLog failures = new FailureLog(FaultRegistry.class);
 
     private static final int MAX_FAULTS = 10_000;
 
@@ -234,6 +237,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
         return result.handle((value, failure) -> fault.isRemoved() && isReceive(call))
                 .thenCompose(keepResponse -> {
                     if (!keepResponse) {
+                        failures.watch(result, "A request failed, and a fault has dropped its response");
                         throw new ConnectionDroppedException();
                     }
                     undoHit(fault, call);

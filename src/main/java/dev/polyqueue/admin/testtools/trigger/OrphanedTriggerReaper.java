@@ -12,6 +12,7 @@ import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionRegistry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.AccountWarningLog;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,6 +28,8 @@ import org.springframework.stereotype.Component;
 @Component
 @ConditionalOnTestTools
 final class OrphanedTriggerReaper implements MappingObserver {
+
+    private static final FailureLog failures = new FailureLog(OrphanedTriggerReaper.class);
 
     /** The real time between an event that has not reached the listener and the dry run that decides. */
     private static final Duration GRACE = Duration.ofSeconds(3);
@@ -64,7 +67,9 @@ final class OrphanedTriggerReaper implements MappingObserver {
                 ? null
                 : functions.current().handlerId(mapping).orElse(null);
         if (id != null && suspects.add(id)) {
-            var unused = pool.run(() -> removeIfGone(mapping, id)).whenComplete((done, failure) -> suspects.remove(id));
+            failures.watch(
+                    pool.run(() -> removeIfGone(mapping, id)).whenComplete((done, failure) -> suspects.remove(id)),
+                    "Cannot check whether a trigger's handler is gone");
         }
     }
 

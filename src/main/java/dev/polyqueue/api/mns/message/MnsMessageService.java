@@ -20,6 +20,7 @@ import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,6 +38,8 @@ import org.springframework.stereotype.Service;
  */
 @Service
 public class MnsMessageService {
+
+    private static final FailureLog failures = new FailureLog(MnsMessageService.class);
 
     /** The approximate size of the XML markup around a received message. */
     private static final int MARKUP_BYTES = 512;
@@ -177,7 +180,9 @@ public class MnsMessageService {
         List<VisibilityChange> changes = deliveries.stream()
                 .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
                 .toList();
-        var unused = messages.changeVisibility(queue, changes, ReceiptRule.ONCE);
+        failures.watch(
+                messages.changeVisibility(queue, changes, ReceiptRule.ONCE),
+                "Cannot make undelivered messages visible again");
     }
 
     /** Finds at least one message without receiving it, or fails with {@code MessageNotExist}. */

@@ -19,6 +19,7 @@ import dev.polyqueue.engine.message.Settled.Outcome;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,8 @@ import org.springframework.stereotype.Service;
  */
 @Service
 class OciMessageService {
+
+    private static final FailureLog failures = new FailureLog(OciMessageService.class);
 
     static final int MAX_VISIBILITY_SECONDS = 43_200;
 
@@ -111,7 +114,9 @@ class OciMessageService {
         List<VisibilityChange> changes = deliveries.stream()
                 .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
                 .toList();
-        var unused = messages.changeVisibility(source.engineQueue(), changes, ReceiptRule.LATEST);
+        failures.watch(
+                messages.changeVisibility(source.engineQueue(), changes, ReceiptRule.LATEST),
+                "Cannot make undelivered messages visible again");
     }
 
     CompletableFuture<UpdatedMessage> update(

@@ -18,6 +18,7 @@ import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -49,6 +50,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class ReceiverRegistry implements QueueListener {
+
+    private static final FailureLog failures = new FailureLog(ReceiverRegistry.class);
 
     private static final long RECENT_MILLIS = 2_000;
 
@@ -162,12 +165,13 @@ public final class ReceiverRegistry implements QueueListener {
             listsOf(queueId).forEach(WaitList::wake);
         } else if (notificationsByQueue.merge(queueId, 1, Integer::sum) == 1) {
             // If the query fails, the next poll finds the messages
-            var unused = wakeThoseWithMessages(waiting, now -> now - NOTIFIED_MILLIS)
+            CompletableFuture<?> woken = wakeThoseWithMessages(waiting, now -> now - NOTIFIED_MILLIS)
                     .whenComplete((done, failure) -> {
                         if (Objects.requireNonNull(notificationsByQueue.remove(queueId)) > 1) {
                             onNotification(queueId);
                         }
                     });
+            failures.watch(woken, "Cannot look for the messages of waiting receivers");
         }
     }
 
@@ -188,12 +192,13 @@ public final class ReceiverRegistry implements QueueListener {
         }
         long startedAt = System.nanoTime();
         boolean fullPoll = startedAt - fullPollDue >= 0;
-        wakeThoseWithMessages(waiting, now -> fullPoll ? 0 : now - RECENT_MILLIS)
+        CompletableFuture<?> woken = wakeThoseWithMessages(waiting, now -> fullPoll ? 0 : now - RECENT_MILLIS)
                 .thenRun(() -> {
                     if (fullPoll) {
                         fullPollDue = startedAt + FULL_POLL_PACING.pauseNanos(System.nanoTime() - startedAt);
                     }
                 });
+        failures.watch(woken, "Cannot look for the messages of waiting receivers");
     }
 
     /** @param lookBack gives the earliest visibility time to look for, from the account's current time */

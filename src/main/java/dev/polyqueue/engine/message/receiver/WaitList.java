@@ -20,6 +20,7 @@ import dev.polyqueue.engine.queue.QueueCache;
 import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -48,6 +49,7 @@ import org.slf4j.LoggerFactory;
 final class WaitList {
 
     private static final Logger log = LoggerFactory.getLogger(WaitList.class);
+    private static final FailureLog failures = new FailureLog(WaitList.class);
 
     private static final int MAX_MESSAGES_PER_CLAIM = 256;
     private static final long IDLE_MILLIS = 60_000;
@@ -213,7 +215,7 @@ final class WaitList {
             CompletableFuture<ClaimResult> result = context.isPaused.test(from.account())
                     ? CompletableFuture.completedFuture(ClaimResult.empty(beginClaim()))
                     : context.deliveryStore.claim(from, consumerGroup(from), this::beginClaim, this::report);
-            result.whenComplete(this::endClaim);
+            failures.watch(result.whenComplete(this::endClaim), "Cannot claim messages");
         }
     }
 
@@ -338,13 +340,14 @@ final class WaitList {
                     .toList();
             long since = clock.now();
             Queue from = queue;
-            context.deliveryStore
+            CompletableFuture<?> released = context.deliveryStore
                     .changeVisibility(
                             from,
                             releases,
                             ReceiptRule.IN_FLIGHT,
                             settled -> context.observer.visibilityChanged(from, releases, settled))
                     .thenRun(() -> wake(since));
+            failures.watch(released, "Cannot make undelivered messages visible again");
         }
     }
 
@@ -385,12 +388,13 @@ final class WaitList {
             }
             lookedAhead = true;
         }
-        context.messageStore
+        CompletableFuture<?> found = context.messageStore
                 .nextVisible(List.of(window(after, after + LOOK_AHEAD_MILLIS)))
                 .thenAccept(next -> {
                     // If it is already visible, another server held its lock during the claim.
                     wakeAlarm.setNoLaterThan(Math.max(next.get(0), clock.now() + RETRY_AFTER_LOCK_MILLIS));
                 });
+        failures.watch(found, "Cannot find out when the next message becomes visible");
     }
 
     /** The span in which to look for messages of this list, in epoch milliseconds on the account's clock. */

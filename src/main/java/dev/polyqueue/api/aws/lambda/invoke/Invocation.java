@@ -1,12 +1,15 @@
 package dev.polyqueue.api.aws.lambda.invoke;
 
 import dev.polyqueue.api.aws.lambda.Endpoint;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.push.PushExchange;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** The deadlines of one invocation. Its exchange can outlast its outcome (contract section 2.3). */
 final class Invocation {
+
+    private static final FailureLog failures = new FailureLog(Invocation.class);
 
     private final String account;
     private final PushExchange exchange;
@@ -16,11 +19,12 @@ final class Invocation {
     Invocation(String account, Endpoint endpoint, PushExchange exchange, Duration maxDuration) {
         this.account = account;
         this.exchange = exchange;
-        var unused = exchange.connected().thenAccept(connected -> {
+        CompletableFuture<?> started = exchange.connected().thenAccept(connected -> {
             if (connected) {
                 exchange.after(endpoint.timeout(), () -> timeOut(endpoint, maxDuration.minus(endpoint.timeout())));
             }
         });
+        failures.watch(started, "Cannot start an invocation's timeout");
     }
 
     String account() {

@@ -5,6 +5,7 @@ import dev.polyqueue.api.aws.lambda.Endpoint;
 import dev.polyqueue.api.aws.lambda.invoke.KeyedSemaphore.Permit;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.testtools.ServerState;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.push.HttpAddress;
 import dev.polyqueue.platform.push.PushClient;
 import dev.polyqueue.platform.push.PushExchange;
@@ -29,6 +30,8 @@ import org.springframework.stereotype.Component;
 @Component
 @EnableConfigurationProperties(InvokeSettings.class)
 public class Invoker implements ServerState {
+
+    private static final FailureLog failures = new FailureLog(Invoker.class);
 
     private static final String INVOCATION_TYPE = "X-Amz-Invocation-Type";
     private static final int MAX_REMEMBERED_URLS = 10_000;
@@ -84,7 +87,7 @@ public class Invoker implements ServerState {
                 new Invocation(endpoint.function().account(), endpoint, exchange, settings.maxDuration());
         running.add(invocation);
         var unused = invocation.outcome().thenRun(() -> bodyFreed.complete(true));
-        var unusedEnd = exchange.ended().thenAccept(response -> {
+        CompletableFuture<?> ended = exchange.ended().thenAccept(response -> {
             String url = endpoint.url().toString();
             Outcome outcome = Outcomes.of(endpoint, response, exchange.isSent(), answered.contains(url));
             if (response.status() != 0 && outcome.kind().hasReachedFunction()) {
@@ -94,6 +97,7 @@ public class Invoker implements ServerState {
             permit.close();
             invocation.outcome().complete(outcome);
         });
+        failures.watch(ended, "Cannot determine an invocation's outcome");
         CompletableFuture<Outcome> recorded = metrics.record(endpoint.function(), invocation.outcome());
         client.call(exchange, to.host(), settings.connectTimeout(), () -> request(to, "RequestResponse", event.get()));
         return recorded;

@@ -8,6 +8,8 @@ import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clock;
+import dev.polyqueue.engine.transaction.FailureLog;
+import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +32,8 @@ import org.slf4j.LoggerFactory;
 final class LeaseKeeper {
 
     private static final Logger log = LoggerFactory.getLogger(LeaseKeeper.class);
+    private static final FailureLog failures = new FailureLog(LeaseKeeper.class);
+    private static final LogRateLimiter logLimiter = LogRateLimiter.oncePerMinute();
 
     /** The shortest lease, which a shorter visibility timeout would leave too little time to renew. */
     private static final long LEASE_MILLIS = 20_000;
@@ -213,10 +217,11 @@ final class LeaseKeeper {
         writes.incrementAndGet();
         CompletableFuture<?> written = after.thenCompose(ready -> attempt(call, MAX_ATTEMPTS))
                 .exceptionally(failure -> {
-                    log.warn(
-                            "Messages from queue {} may reach a function twice: {}",
-                            queue().key().name(),
-                            failure.toString());
+                    String name = queue().key().name();
+                    failures.log(failure, "Cannot delete or release messages from queue {}", name);
+                    if (logLimiter.tryAcquire(queue().key())) {
+                        log.warn("Messages from queue {} may reach a function twice: {}", name, failure.toString());
+                    }
                     return null;
                 });
         var unused = written.thenRun(() -> {

@@ -18,6 +18,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.AccountWarningLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ import org.slf4j.LoggerFactory;
 final class Poller {
 
     private static final Logger log = LoggerFactory.getLogger(Poller.class);
+    private static final FailureLog failures = new FailureLog(Poller.class);
 
     /** The real time before another attempt to reach the function or the database. */
     private static final long PAUSE_MILLIS = 1_000;
@@ -238,6 +240,7 @@ final class Poller {
             // A filter deletes messages, so a denied mapping accepts them all, and then releases them
             reader.take(denied ? MessageFilter.compile(List.of()) : filter).ifPresent(this::hold);
         } catch (CompletionException failure) {
+            failures.log(failure, "{} cannot receive messages", MappingReporter.describe(trigger.mapping()));
             if (!(EngineException.causeOf(failure) instanceof QueueNotFoundException)) {
                 pause(); // the database is unavailable, or the server is overloaded
             }

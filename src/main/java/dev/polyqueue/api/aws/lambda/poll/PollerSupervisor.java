@@ -15,6 +15,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.PoolThreadFactory;
 import java.time.Duration;
@@ -50,6 +51,7 @@ import org.springframework.stereotype.Component;
 public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(PollerSupervisor.class);
+    private static final FailureLog failures = new FailureLog(PollerSupervisor.class);
 
     private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
     private static final long CHECK_MILLIS = 5;
@@ -258,7 +260,10 @@ public final class PollerSupervisor implements ServerConsumers, AutoCloseable {
             List<Poller> all = stopAll();
             if (!all.isEmpty()) {
                 awaitReleased(all)
-                        .exceptionally(failure -> false)
+                        .exceptionally(failure -> {
+                            failures.log(failure, "Cannot wait for the mappings to release their messages");
+                            return false;
+                        })
                         .thenCompose(released ->
                                 repeat(() -> all.stream().allMatch(Poller::isFinished) ? TRUE : FALSE, STOP_TIMEOUT))
                         .completeOnTimeout(false, STOP_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)

@@ -11,6 +11,7 @@ import dev.polyqueue.engine.time.AlarmScheduler;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,8 @@ import org.springframework.stereotype.Component;
  */
 @Component("sqsInFlightLimit")
 class InFlightLimit {
+
+    private static final FailureLog failures = new FailureLog(InFlightLimit.class);
 
     /** How long a long poll waits before it checks once more whether the limit allows more messages. */
     private static final long PAUSE_MILLIS = 1_000;
@@ -137,7 +140,9 @@ class InFlightLimit {
     /** Starts a count without waiting for it. If it fails, a count stays due. */
     private void countInBackground(Receive receive, InFlightEstimate estimate) {
         if (estimate.backoffMillis() <= 0 && estimate.tryStartCounting()) {
-            var unused = countNow(receive, estimate).whenComplete((room, failure) -> estimate.stopCounting());
+            failures.watch(
+                    countNow(receive, estimate).whenComplete((room, failure) -> estimate.stopCounting()),
+                    "Cannot count the messages in flight");
         }
     }
 

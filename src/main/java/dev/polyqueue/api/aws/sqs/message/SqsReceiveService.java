@@ -13,6 +13,7 @@ import dev.polyqueue.engine.message.Receive;
 import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.transaction.FailureLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +26,8 @@ import org.springframework.stereotype.Service;
 /** Claims messages for a receiver, and returns them with the requested attributes. */
 @Service
 class SqsReceiveService {
+
+    private static final FailureLog failures = new FailureLog(SqsReceiveService.class);
 
     private static final Pattern ATTEMPT_ID = Pattern.compile(Limits.ID);
 
@@ -116,6 +119,8 @@ class SqsReceiveService {
                 .map(delivery -> new VisibilityChange(delivery.receipt(), 0))
                 .toList();
         // Not SqsReceiptCodec.rule, which would also release a message that another receiver has claimed since.
-        messages.changeVisibility(queue, visibleNow, ReceiptRule.IN_FLIGHT);
+        failures.watch(
+                messages.changeVisibility(queue, visibleNow, ReceiptRule.IN_FLIGHT),
+                "Cannot make undelivered messages visible again");
     }
 }

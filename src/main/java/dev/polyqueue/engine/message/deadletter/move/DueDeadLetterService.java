@@ -21,6 +21,7 @@ import dev.polyqueue.engine.time.AlarmScheduler.Alarm;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.time.ClockRegistry.Times;
 import dev.polyqueue.engine.time.Pacing;
+import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,8 @@ import org.springframework.stereotype.Service;
  */
 @Service
 public class DueDeadLetterService implements MessageObserver {
+
+    private static final FailureLog failures = new FailureLog(DueDeadLetterService.class);
 
     private static final long LOOK_AHEAD_MILLIS = 2_000;
 
@@ -202,15 +205,16 @@ public class DueDeadLetterService implements MessageObserver {
                 .setNoLaterThan(clocks.service().now() + Math.max(realMillis, MIN_ALARM_MILLIS));
     }
 
-    /** Ignores failures, because the next poll tries again. */
+    /** If this fails, the next poll tries again. */
     private void onAlarm(QueueKey queue) {
         alarmsByQueue.remove(queue);
         if (busy.add(queue)) {
-            var unused = moveAll(
+            CompletableFuture<?> done = moveAll(
                             () -> router.timedTouching(
                                     queues.find(queue).stream().toList()),
                             clocks.times())
                     .whenComplete((moved, failure) -> busy.remove(queue));
+            failures.watch(done, "Cannot move the dead letters of the queue {}", queue.name());
         } else {
             setAlarm(queue, 0);
         }

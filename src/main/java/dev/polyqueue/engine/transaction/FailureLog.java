@@ -1,0 +1,82 @@
+package dev.polyqueue.engine.transaction;
+
+import dev.polyqueue.engine.EngineException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.CannotCreateTransactionException;
+
+/**
+ * Logs failures that no caller will see, always with their stack trace. An unexpected one is a warning, at most once a
+ * minute for each message and exception class. Repeats and expected failures are logged at {@code debug}. These include
+ * database outages, which the connection pool reports once for everyone.
+ */
+public final class FailureLog {
+
+    private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Logger log;
+    private final LongSupplier nanoTime;
+
+    /** The time of the last warning, by format and exception class. Both come from the code, so there are few. */
+    private final Map<List<Object>, Long> warnedAt = new ConcurrentHashMap<>();
+
+    /** @param source the class whose logger is used */
+    public FailureLog(Class<?> source) {
+        this(source, System::nanoTime);
+    }
+
+    /** @param nanoTime like {@link System#nanoTime} */
+    public FailureLog(Class<?> source, LongSupplier nanoTime) {
+        this.log = LoggerFactory.getLogger(source);
+        this.nanoTime = nanoTime;
+    }
+
+    /** @param format a constant with SLF4J's placeholders */
+    public void log(Throwable failure, String format, Object... arguments) {
+        Throwable cause = EngineException.causeOf(failure);
+        Object[] withCause = Arrays.copyOf(arguments, arguments.length + 1, Object[].class);
+        withCause[arguments.length] = cause;
+        if (!isExpected(cause) && isDue(List.of(format, cause.getClass()))) {
+            log.warn(format, withCause);
+        } else {
+            log.debug(format, withCause);
+        }
+    }
+
+    /** Like {@link #log}, for a future whose failure nobody would see. */
+    public void watch(CompletionStage<?> future, String format, Object... arguments) {
+        var unused = future.whenComplete((result, failure) -> {
+            if (failure != null) {
+                log(failure, format, arguments);
+            }
+        });
+    }
+
+    private static boolean isExpected(Throwable cause) {
+        return isRefusal(cause)
+                || TransactionRetry.isUnavailability(cause)
+                || cause instanceof CannotCreateTransactionException // the work has outlived its server
+                || cause instanceof CancellationException
+                || cause instanceof RejectedExecutionException; // the server is overloaded or stopping
+    }
+
+    /** An {@link EngineException} or an API's error. They have no stack trace, because they are not bugs. */
+    private static boolean isRefusal(Throwable cause) {
+        return cause.getClass().getName().startsWith("dev.polyqueue.") && cause.getStackTrace().length == 0;
+    }
+
+    private boolean isDue(List<Object> kind) {
+        long now = nanoTime.getAsLong();
+        Long last = warnedAt.putIfAbsent(kind, now);
+        return last == null || now - last >= INTERVAL_NANOS && warnedAt.replace(kind, last, now);
+    }
+}
