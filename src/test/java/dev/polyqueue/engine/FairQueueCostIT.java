@@ -234,8 +234,8 @@ class FairQueueCostIT {
     }
 
     private Cost claim(int limit, long visibleSince) {
-        ClaimRequest request =
-                new ClaimRequest(queue, queue.primary(), null, false, new int[] {limit}, Receive.ANY_SIZE, HOUR, visibleSince);
+        ClaimRequest request = new ClaimRequest(
+                queue, queue.primary(), null, false, new int[] {limit}, Receive.ANY_SIZE, HOUR, visibleSince);
         return EngineFixture.get(server.bean("shortTransactions", TransactionExecutor.class)
                 .submit(() -> {
                     long[] before = read();

@@ -1,36 +1,36 @@
 package dev.polyqueue.engine;
 
-import dev.polyqueue.engine.testtools.AccountTime;
-import org.junit.jupiter.api.AfterAll;
+import static dev.polyqueue.engine.EngineFixture.bytes;
+import static dev.polyqueue.engine.EngineFixture.get;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.polyqueue.engine.message.Attributes;
-import org.junit.jupiter.api.BeforeAll;
 import dev.polyqueue.engine.message.Channel;
-import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
-import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import org.springframework.jdbc.core.JdbcTemplate;
-import java.util.List;
 import dev.polyqueue.engine.message.MessageCounts;
+import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.maintenance.MessageMaintenanceService;
 import dev.polyqueue.engine.message.store.MessageSql;
-import dev.polyqueue.engine.message.NewMessage;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.polyqueue.testing.PlainQueue;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDraft;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.testtools.AccountTime;
+import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.SharedServer;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.UsesExclusiveServer;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static dev.polyqueue.engine.EngineFixture.bytes;
-import static dev.polyqueue.engine.EngineFixture.get;
-import dev.polyqueue.engine.QueueVariant.Route;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * No transaction's work grows with a backlog. A trigger counts the rows that each transaction deletes or changes, so
@@ -63,15 +63,16 @@ class LargeBacklogIT {
                   ASSERT total <= %d, 'one transaction changes too many rows of ' || TG_TABLE_NAME;
                   RETURN NULL;
                 END $$""".formatted(MAX_PER_TRANSACTION));
-        TABLES.forEach(table -> database.createTriggers(
-                "CREATE TRIGGER count_rows AFTER UPDATE OR DELETE ON " + table + " FOR EACH ROW EXECUTE FUNCTION count_rows()"));
+        TABLES.forEach(table -> database.createTriggers("CREATE TRIGGER count_rows AFTER UPDATE OR DELETE ON " + table
+                + " FOR EACH ROW EXECUTE FUNCTION count_rows()"));
     }
 
     @AfterAll
     static void stopCounting() {
         TestDatabase database = SharedServer.EXCLUSIVE.get().database();
-        await().ignoreExceptions().untilAsserted(() -> TABLES.forEach(
-                table -> database.createTriggers("DROP TRIGGER IF EXISTS count_rows ON " + table)));
+        await().ignoreExceptions()
+                .untilAsserted(() -> TABLES.forEach(
+                        table -> database.createTriggers("DROP TRIGGER IF EXISTS count_rows ON " + table)));
         database.jdbc().execute("DROP FUNCTION count_rows");
     }
 
@@ -139,7 +140,8 @@ class LargeBacklogIT {
         await().until(() -> maintenance.removeExpired() == 0 && rows(queue) == 0);
 
         assertThat(jdbc.queryForList(
-                        MessageSql.expand("SELECT 1 FROM fifo_message_group WHERE queue_id = ? AND ready_at < ${emptySince(?)}"),
+                        MessageSql.expand(
+                                "SELECT 1 FROM fifo_message_group WHERE queue_id = ? AND ready_at < ${emptySince(?)}"),
                         queue.id(),
                         expiredAt))
                 .isEmpty();
@@ -149,7 +151,8 @@ class LargeBacklogIT {
     void channelsArePurgedInSteps() {
         Queue queue = engine.channelled(0);
         send(queue, BACKLOG, Backlog.CHANNELS.message);
-        List<Channel> channels = Stream.of("c0", "c1", "c2", "c0").map(Channel::named).toList();
+        List<Channel> channels =
+                Stream.of("c0", "c1", "c2", "c0").map(Channel::named).toList();
 
         get(engine.messages.purge(queue, List.of(queue.primary()), channels));
 
@@ -158,16 +161,19 @@ class LargeBacklogIT {
 
     @Test
     void sharedPayloadsAreRemovedInStepsEvenBehindThoseThatAreStillNeeded() {
-        Queue queue = engine.addGroup(engine.channelled(0), new ConsumerGroupDraft("other", true, ConsumerGroupDefinition.ALL))
+        Queue queue = engine.addGroup(
+                        engine.channelled(0), new ConsumerGroupDraft("other", true, ConsumerGroupDefinition.ALL))
                 .orElseThrow();
         send(queue, 1_100, Backlog.SQS.message);
         send(queue, BACKLOG, Backlog.CHANNELS.message);
-        List<Channel> channels = Stream.of("c0", "c1", "c2", "c3").map(Channel::named).toList();
+        List<Channel> channels =
+                Stream.of("c0", "c1", "c2", "c3").map(Channel::named).toList();
         get(engine.messages.purge(queue, queue.allConsumerGroups(), channels));
 
         await().untilAsserted(() -> {
             maintenance.removeSettledPayloads();
-            assertThat(jdbc.queryForObject("SELECT count(*) FROM payload WHERE queue_id = ?", Integer.class, queue.id()))
+            assertThat(jdbc.queryForObject(
+                            "SELECT count(*) FROM payload WHERE queue_id = ?", Integer.class, queue.id()))
                     .isEqualTo(1_100);
         });
     }
@@ -197,7 +203,8 @@ class LargeBacklogIT {
     }
 
     private void send(Queue queue, int count, IntFunction<NewMessage> message) {
-        get(engine.messages.send(queue, IntStream.range(0, count).mapToObj(message).toList()));
+        get(engine.messages.send(
+                queue, IntStream.range(0, count).mapToObj(message).toList()));
     }
 
     private static NewMessage fifo(String messageGroup) {

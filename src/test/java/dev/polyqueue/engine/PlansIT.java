@@ -1,10 +1,5 @@
 package dev.polyqueue.engine;
 
-import java.util.HashMap;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import dev.polyqueue.testing.TestDatabase;
-import dev.polyqueue.testing.TestPostgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -18,6 +13,8 @@ import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.PostgresChoice;
 import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
 import java.lang.reflect.Field;
 import java.sql.Connection;
@@ -26,6 +23,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +37,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -287,11 +287,17 @@ class PlansIT {
     private static Map<String, Integer> resultColumns(TestDatabase database) throws SQLException {
         Map<String, Integer> columns = new HashMap<>();
         try (Connection connection = DriverManager.getConnection(
-                database.url() + (database.url().contains("?") ? "&" : "?") + "preferQueryMode=simple", database.user(), database.password())) {
+                database.url() + (database.url().contains("?") ? "&" : "?") + "preferQueryMode=simple",
+                database.user(),
+                database.password())) {
             JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
             STATEMENTS.forEach((name, field) -> {
-                jdbc.execute("DEALLOCATE ALL; PREPARE statement AS " + numbered(text(field).split(";\n")[0]));
-                columns.put(name, jdbc.queryForObject("SELECT cardinality(result_types) FROM pg_prepared_statements", Integer.class));
+                jdbc.execute("DEALLOCATE ALL; PREPARE statement AS "
+                        + numbered(text(field).split(";\n")[0]));
+                columns.put(
+                        name,
+                        jdbc.queryForObject(
+                                "SELECT cardinality(result_types) FROM pg_prepared_statements", Integer.class));
             });
         }
         return columns;

@@ -1,24 +1,25 @@
 package dev.polyqueue.resilience;
 
-import java.time.Duration;
-import org.flywaydb.core.Flyway;
-import java.util.Map;
-import dev.polyqueue.testing.NextMigration;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Order;
-import java.nio.file.Path;
-import dev.polyqueue.testing.PostgresChoice;
-import dev.polyqueue.testing.ServerProcess;
-import dev.polyqueue.testing.Slow;
-import software.amazon.awssdk.services.sqs.SqsClient;
-import software.amazon.awssdk.services.sqs.model.SqsException;
-import org.junit.jupiter.api.Test;
-import dev.polyqueue.testing.TestDatabase;
-import dev.polyqueue.testing.TestPostgres;
-import dev.polyqueue.testing.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.testing.NextMigration;
+import dev.polyqueue.testing.PostgresChoice;
+import dev.polyqueue.testing.ServerProcess;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.TestPostgres;
+import dev.polyqueue.testing.TestServer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.flywaydb.core.Flyway;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /**
  * Servers of two releases share a database, while clients use both. The newer one is this version with an extra
@@ -93,7 +94,8 @@ class RollingUpgradeIT {
 
             await().until(() -> old.admin().readiness().body().contains("schema does not match this server"));
             assertThatThrownBy(() -> queue.send("after"))
-                    .isInstanceOfSatisfying(SqsException.class, e -> assertThat(e.statusCode()).isEqualTo(503));
+                    .isInstanceOfSatisfying(
+                            SqsException.class, e -> assertThat(e.statusCode()).isEqualTo(503));
         }
 
         assertThatThrownBy(() -> TestServer.on(database)).hasStackTraceContaining(mismatch);
@@ -107,7 +109,9 @@ class RollingUpgradeIT {
     }
 
     private ServerProcess startOld() {
-        return EARLIER_JAR == null ? ServerProcess.start(database) : ServerProcess.start(Path.of(EARLIER_JAR), database);
+        return EARLIER_JAR == null
+                ? ServerProcess.start(database)
+                : ServerProcess.start(Path.of(EARLIER_JAR), database);
     }
 
     private TestServer startNew() {

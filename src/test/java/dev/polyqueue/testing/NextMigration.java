@@ -1,9 +1,9 @@
 package dev.polyqueue.testing;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** Stands in for a later release's migration. */
 public final class NextMigration {
@@ -13,7 +13,8 @@ public final class NextMigration {
     /** Writes a migration to a new directory, and returns that as a Flyway location. */
     public static String location(String version, String script) {
         try {
-            Path directory = Files.createTempDirectory(Path.of("target"), "migration").toAbsolutePath();
+            Path directory =
+                    Files.createTempDirectory(Path.of("target"), "migration").toAbsolutePath();
             Files.writeString(directory.resolve("V" + version + "__next.sql"), script);
             return "filesystem:" + directory;
         } catch (IOException e) {

@@ -43,7 +43,17 @@ public record Receive(
             long waitMillis,
             Caller caller,
             @Nullable String attemptId) {
-        this(queue, consumerGroup, channel, limit, maxBytes, visibilityTimeoutMillis, waitMillis, caller, attemptId, false);
+        this(
+                queue,
+                consumerGroup,
+                channel,
+                limit,
+                maxBytes,
+                visibilityTimeoutMillis,
+                waitMillis,
+                caller,
+                attemptId,
+                false);
     }
 
     /** A receive from any channel, of any size. */

@@ -154,10 +154,12 @@ class DueMessageRepository {
     int removeExpired(String account, long now) {
         List<Expired> removed = new ArrayList<>();
         for (Shard<AccountConsumerGroup> shard : shardsOf(account)) {
-            removed.addAll(sql(REMOVE_EXPIRED, shard, now).param("limit", MAX_PER_STEP)
+            removed.addAll(sql(REMOVE_EXPIRED, shard, now)
+                    .param("limit", MAX_PER_STEP)
                     .query((row, n) -> Expired.of(row))
                     .list());
-            List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now).param("limit", MAX_PER_STEP)
+            List<Locked> locked = sql(LOCK_EXPIRED_GROUPS, shard, now)
+                    .param("limit", MAX_PER_STEP)
                     .query((row, n) -> new Locked(
                             new MessageGroupKey(
                                     row.getLong("queue_id"),
@@ -170,7 +172,8 @@ class DueMessageRepository {
                 removed.addAll(shard.sql(jdbc, REMOVE_EXPIRED_FIFO)
                         .param("consumerGroupId", ints(groups, MessageGroupKey::consumerGroupId))
                         .param("messageGroup", texts(groups, MessageGroupKey::name))
-                        .param("expiredUntil", longs(locked, Locked::expiredUntil)).param("limit", MAX_PER_STEP)
+                        .param("expiredUntil", longs(locked, Locked::expiredUntil))
+                        .param("limit", MAX_PER_STEP)
                         .query((row, n) -> Expired.of(row))
                         .list());
                 messageGroups.updateHeads(groups, now);

@@ -127,9 +127,11 @@ class FifoTopicService {
         int removed = 0;
         for (int i = 0; i < sequences.size() && removed < MAX_PER_STEP; i++) {
             Sequence sequence = sequences.get(i);
-            long until = existingTopics.contains(sequence.topicId()) ? clocks.times().earliest() : Long.MAX_VALUE;
+            long until =
+                    existingTopics.contains(sequence.topicId()) ? clocks.times().earliest() : Long.MAX_VALUE;
             removed += repository.deleteExpired(sequence.topicId(), until, MAX_PER_STEP - removed);
-            if (UniqueIdGenerator.millisOf(sequence.last()) + IDLE_MILLIS < clocks.service().now()) {
+            if (UniqueIdGenerator.millisOf(sequence.last()) + IDLE_MILLIS
+                    < clocks.service().now()) {
                 repository.deleteSequence(sequence);
             }
         }

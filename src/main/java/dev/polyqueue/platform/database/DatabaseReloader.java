@@ -1,9 +1,5 @@
 package dev.polyqueue.platform.database;
 
-import java.util.Optional;
-import java.util.function.Predicate;
-import org.springframework.scheduling.annotation.Scheduled;
-import java.util.concurrent.TimeUnit;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionRunner;
@@ -11,6 +7,9 @@ import dev.polyqueue.platform.log.LogRateLimiter;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.flywaydb.core.api.MigrationVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +17,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
@@ -80,7 +80,8 @@ class DatabaseReloader implements SmartInitializingSingleton {
         fence.onClose(() -> reloadAfter(Duration.ZERO));
         fence.open(transactions.call(() -> {
             Predicate<String> isOwn = ownTables();
-            tablesAtStartup = tables().stream().filter(table -> isOwn.test(table.name)).toList();
+            tablesAtStartup =
+                    tables().stream().filter(table -> isOwn.test(table.name)).toList();
             return identity();
         }));
     }
@@ -107,8 +108,8 @@ class DatabaseReloader implements SmartInitializingSingleton {
         if (own == null) {
             return;
         }
-        Optional<MigrationVersion> unusable = transactions.call(
-                () -> Optional.of(own.inDatabase(jdbc)).filter(schema -> !own.isUsable(jdbc)));
+        Optional<MigrationVersion> unusable =
+                transactions.call(() -> Optional.of(own.inDatabase(jdbc)).filter(schema -> !own.isUsable(jdbc)));
         if (unusable.isPresent()) {
             throw Outage.schemaMismatch("it " + own.mismatch(unusable.get()));
         }

@@ -175,15 +175,16 @@ public class DatabaseStatistics {
      * @param owner the database user; null for a replication slot
      * @param age how many writing transactions have begun since the oldest that it still needs
      */
-    public record XminHolder(String kind, String id, @Nullable String owner, long age) {}
+    public record XminHolder(
+            String kind, String id, @Nullable String owner, long age) {}
 
     /** Finds the oldest holder of each kind on each node, whichever role it belongs to. */
     public List<XminHolder> xminHolders() {
         List<XminHolder> holders =
                 new ArrayList<>(jdbc.sql(OLDEST_XMIN).query(XminHolder.class).list());
         onWorkers(OLDEST_XMIN, XminHolder.class)
-                .forEach((worker, found) -> found.forEach(
-                        one -> holders.add(new XminHolder(one.kind(), one.id() + " on " + worker, one.owner(), one.age()))));
+                .forEach((worker, found) -> found.forEach(one ->
+                        holders.add(new XminHolder(one.kind(), one.id() + " on " + worker, one.owner(), one.age()))));
         return holders;
     }
 

@@ -182,9 +182,11 @@ class SchemaMigration implements FlywayMigrationStrategy {
                 .load()
                 .validate();
         if (!own.isUsable(jdbc)) {
-            String place = bundledData == null ? "The database " + database : "The data in " + bundledData.toAbsolutePath();
-            throw new DatabaseSetupException(place + " " + own.mismatch(schema)
-                    + ". A newer release of Polyqueue has migrated it. Run that release, or restore a backup from before the upgrade.");
+            String place =
+                    bundledData == null ? "The database " + database : "The data in " + bundledData.toAbsolutePath();
+            throw new DatabaseSetupException(
+                    place + " " + own.mismatch(schema)
+                            + ". A newer release of Polyqueue has migrated it. Run that release, or restore a backup from before the upgrade.");
         }
         log.info("Using schema version {}, which is compatible with this server's version {}", schema, own.own());
         return true;

@@ -1,12 +1,12 @@
 package dev.polyqueue.platform.database;
 
-import java.util.List;
 import java.util.Comparator;
-import org.flywaydb.core.Flyway;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import java.util.List;
 import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationVersion;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * Compares the schema version that this server was built for with the database's.
@@ -24,7 +24,8 @@ record SchemaVersion(MigrationVersion own, String history) {
     static SchemaVersion of(Flyway flyway, String history) {
         return new SchemaVersion(
                 newest(Stream.of(flyway.info().all())
-                        .filter(migration -> migration.isVersioned() && migration.getState().isResolved())
+                        .filter(migration ->
+                                migration.isVersioned() && migration.getState().isResolved())
                         .map(MigrationInfo::getVersion)),
                 history);
     }
@@ -38,7 +39,9 @@ record SchemaVersion(MigrationVersion own, String history) {
     boolean isUsable(JdbcClient jdbc) {
         List<MigrationVersion> applied = applied(jdbc);
         return applied.contains(own)
-                && applied.stream().filter(version -> version.compareTo(own) > 0).allMatch(later -> admitsOwn(later, jdbc));
+                && applied.stream()
+                        .filter(version -> version.compareTo(own) > 0)
+                        .allMatch(later -> admitsOwn(later, jdbc));
     }
 
     private List<MigrationVersion> applied(JdbcClient jdbc) {

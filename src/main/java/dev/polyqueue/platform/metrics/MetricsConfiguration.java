@@ -110,7 +110,9 @@ class MetricsConfiguration {
     MeterBinder databaseMeters(DatabaseStatus status, DatabaseStatistics database, Clock clock) {
         ScrapeQuery<OldestAges> ages = new ScrapeQuery<>(() -> OldestAges.read(database, clock.now()));
         return registry -> {
-            Gauge.builder("polyqueue.database.oldest.xmin.age", () -> ages.get().map(OldestAges::xmin).orElse(Double.NaN))
+            Gauge.builder(
+                            "polyqueue.database.oldest.xmin.age",
+                            () -> ages.get().map(OldestAges::xmin).orElse(Double.NaN))
                     .description("how many transactions vacuum is held back by a session or a replication slot")
                     .register(registry);
             Gauge.builder("polyqueue.database.available", status, it -> it.isAvailable() ? 1 : 0)
@@ -131,8 +133,13 @@ class MetricsConfiguration {
         static Optional<OldestAges> read(DatabaseStatistics database, long now) {
             try {
                 return Optional.of(new OldestAges(
-                        database.oldestTransaction().map(oldest -> oldest.age(now)).orElse(0L),
-                        database.xminHolders().stream().mapToLong(XminHolder::age).max().orElse(0)));
+                        database.oldestTransaction()
+                                .map(oldest -> oldest.age(now))
+                                .orElse(0L),
+                        database.xminHolders().stream()
+                                .mapToLong(XminHolder::age)
+                                .max()
+                                .orElse(0)));
             } catch (StoreUnavailableException unknown) {
                 return Optional.empty();
             }

@@ -1,8 +1,5 @@
 package dev.polyqueue.platform.postgres;
 
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -15,8 +12,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.commons.lang3.SystemUtils;
 import org.springframework.util.FileSystemUtils;
 
@@ -95,7 +95,10 @@ record Cluster(Path home) {
                                 + " wrote it, and run pg_dump. 2. Stop it, and move %1$s out of the data directory."
                                 + " 3. Start this release, run pg_restore, and restart it. The commands are under"
                                 + " \"Upgrades\" in docs/operations/operating.md. To start empty instead, delete %1$s.")
-                        .formatted(other.get(), other.get().getFileName().toString().substring(2), Binaries.major()));
+                        .formatted(
+                                other.get(),
+                                other.get().getFileName().toString().substring(2),
+                                Binaries.major()));
             }
         } catch (IOException e) {
             throw EmbeddedPostgresException.unusable(directory, home, e);

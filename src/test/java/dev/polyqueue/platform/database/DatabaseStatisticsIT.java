@@ -1,23 +1,24 @@
 package dev.polyqueue.platform.database;
 
-import java.nio.ByteBuffer;
-import dev.polyqueue.platform.database.citus.CitusRepository;
-import java.sql.Connection;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.polyqueue.engine.citus.Distribution;
-import java.sql.DriverManager;
+import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.testing.HeldLock;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.core.JdbcTemplate;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.sql.SQLException;
-import org.junit.jupiter.api.Test;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyDual;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** What holds back vacuum is visible to an ordinary role, without any grant. */
 class DatabaseStatisticsIT {
@@ -39,7 +40,8 @@ class DatabaseStatisticsIT {
         try (HeldLock report = snapshotOf(database)) {
             assertThat(statistics.oldestTransaction()).isEmpty();
             assertThat(statistics.xminHolders())
-                    .anyMatch(holder -> holder.age() >= TRANSACTIONS && database.user().equals(holder.owner()));
+                    .anyMatch(holder ->
+                            holder.age() >= TRANSACTIONS && database.user().equals(holder.owner()));
         }
     }
 
@@ -92,7 +94,9 @@ class DatabaseStatisticsIT {
             stream.writeToCopy(feedback, 0, feedback.length);
             stream.flushCopy();
             await().until(() -> database.jdbc()
-                    .queryForObject("SELECT xmin IS NOT NULL FROM pg_replication_slots WHERE slot_name = 'stale'", Boolean.class));
+                    .queryForObject(
+                            "SELECT xmin IS NOT NULL FROM pg_replication_slots WHERE slot_name = 'stale'",
+                            Boolean.class));
         }
     }
 
@@ -104,6 +108,8 @@ class DatabaseStatisticsIT {
     }
 
     private static void useTransactionIds(TestDatabase database) {
-        database.jdbc().execute("DO $$ BEGIN FOR i IN 0..%d LOOP PERFORM pg_current_xact_id(); COMMIT; END LOOP; END $$".formatted(TRANSACTIONS));
+        database.jdbc()
+                .execute("DO $$ BEGIN FOR i IN 0..%d LOOP PERFORM pg_current_xact_id(); COMMIT; END LOOP; END $$"
+                        .formatted(TRANSACTIONS));
     }
 }

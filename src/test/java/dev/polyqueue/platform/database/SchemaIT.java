@@ -1,11 +1,10 @@
 package dev.polyqueue.platform.database;
 
-import org.springframework.jdbc.core.JdbcTemplate;
-import dev.polyqueue.testing.NextMigration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.testing.Background;
+import dev.polyqueue.testing.NextMigration;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -27,6 +26,7 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 class SchemaIT {
 

@@ -1,11 +1,11 @@
 package dev.polyqueue.admin.console.server;
 
-import java.util.Objects;
 import dev.polyqueue.platform.database.DatabaseStatistics.Table;
 import dev.polyqueue.platform.database.DatabaseStatistics.Transaction;
 import dev.polyqueue.platform.database.DatabaseStatistics.XminHolder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the statistics that need an operator's attention. */

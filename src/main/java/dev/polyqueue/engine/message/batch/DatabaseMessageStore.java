@@ -1,7 +1,5 @@
 package dev.polyqueue.engine.message.batch;
 
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.MemoryBudget;
@@ -32,6 +30,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

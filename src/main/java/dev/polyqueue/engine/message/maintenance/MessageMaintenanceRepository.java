@@ -300,7 +300,9 @@ class MessageMaintenanceRepository {
                 .query((row, n) -> {
                     MaintainedConsumerGroup owner = Objects.requireNonNull(byId.get(row.getInt("consumer_group_id")));
                     return new LockedMessageGroup(
-                            owner, new MessageGroupKey(owner.queueId(), owner.id(), row.getString("message_group")), row.getLong("first_sequence"));
+                            owner,
+                            new MessageGroupKey(owner.queueId(), owner.id(), row.getString("message_group")),
+                            row.getLong("first_sequence"));
                 })
                 .list();
     }
@@ -438,7 +440,8 @@ class MessageMaintenanceRepository {
                 .param("queueId", queueId)
                 .param("after", afterId)
                 .param("limit", ROWS)
-                .query((row, n) -> new CheckedPayloads(row.getInt("checked"), row.getLong("last"), row.getLong("newest")))
+                .query((row, n) ->
+                        new CheckedPayloads(row.getInt("checked"), row.getLong("last"), row.getLong("newest")))
                 .single();
     }
 }

@@ -1,7 +1,5 @@
 package dev.polyqueue.engine.message.maintenance;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.polyqueue.engine.citus.Shard;
 import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.citus.ShardRunner.Results;
@@ -19,8 +17,9 @@ import dev.polyqueue.engine.transaction.TransactionRunner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 
@@ -101,7 +100,8 @@ public class MessageMaintenanceService {
             // A group with a new first message normally counts as ready from now on, so the next step would miss it
             boolean unfinished = count(removed) == limit && repository.hasMessages(group);
             messageGroups.updateHeads(
-                    List.of(group.key()), unfinished ? now - group.consumerGroup().retention() : now);
+                    List.of(group.key()),
+                    unfinished ? now - group.consumerGroup().retention() : now);
         }
         return expired;
     }
@@ -200,7 +200,8 @@ public class MessageMaintenanceService {
         if (lastPayload == null && checked > 0) {
             endOfPass = page.get(0).newest();
         }
-        lastPayload = checked > 0 && page.get(0).last() < endOfPass ? page.get(0).last() : null;
+        lastPayload =
+                checked > 0 && page.get(0).last() < endOfPass ? page.get(0).last() : null;
         return checked;
     }
 

@@ -33,7 +33,14 @@ public record ClaimRequest(
     /** Returns a copy whose {@link #visibleSince} is no later than the given time. */
     public ClaimRequest since(long time) {
         return new ClaimRequest(
-                queue, consumerGroup, channel, onlyNew, limits, maxBytes, visibilityTimeoutMillis, Math.min(time, visibleSince));
+                queue,
+                consumerGroup,
+                channel,
+                onlyNew,
+                limits,
+                maxBytes,
+                visibilityTimeoutMillis,
+                Math.min(time, visibleSince));
     }
 
     /** The sum of the limits. */

@@ -28,7 +28,7 @@ class ServerProblemsTest {
                         null,
                         List.of(executor(100)),
                         transaction(7, 5),
-List.of(new XminHolder("session", "7", "postgres", 50_000)),
+                        List.of(new XminHolder("session", "7", "postgres", 50_000)),
                         List.of(
                                 new Table("delivery", 10, 100_000, null),
                                 new Table("payload", 5_000_000, 2_000_000, null)),
@@ -42,7 +42,7 @@ List.of(new XminHolder("session", "7", "postgres", 50_000)),
                 "The database is read-only",
                 List.of(executor(10_000)),
                 transaction(7, 180),
-List.of(new XminHolder("session", "7", "postgres", 500_000)),
+                List.of(new XminHolder("session", "7", "postgres", 500_000)),
                 List.of(new Table("delivery", 10, 2_000_000, null)),
                 NOW);
 

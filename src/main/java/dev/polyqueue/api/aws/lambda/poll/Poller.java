@@ -1,12 +1,9 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.Map;
 import dev.polyqueue.api.aws.lambda.filter.MessageFilter;
 import dev.polyqueue.api.aws.lambda.invoke.Invoker;
-import dev.polyqueue.api.aws.lambda.poll.EventBatch.Purpose;
 import dev.polyqueue.api.aws.lambda.mapping.MappingGuard;
+import dev.polyqueue.api.aws.lambda.poll.EventBatch.Purpose;
 import dev.polyqueue.api.aws.sqs.message.SqsReceiptCodec;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueNotFoundException;
@@ -22,6 +19,7 @@ import dev.polyqueue.engine.transaction.FailureLog;
 import dev.polyqueue.platform.AccountWarningLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +27,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -353,7 +353,8 @@ final class Poller {
             Trigger asked = trigger;
             BooleanSupplier isWanted = () -> isWanted(asked, limit) && paused == backoff.isPaused();
             if (!queue.isFifo() && (backoff.takeTurnOfNewMessages() || paused)) {
-                reader.receiveNew(asked, queue, limit, paused ? Math.max(1, backoff.pauseEnd() - realNow()) : 0, isWanted);
+                reader.receiveNew(
+                        asked, queue, limit, paused ? Math.max(1, backoff.pauseEnd() - realNow()) : 0, isWanted);
             } else {
                 reader.receive(asked, queue, limit, isWanted);
             }

@@ -1,7 +1,5 @@
 package dev.polyqueue.api.aws.lambda.conformance;
 
-import java.util.List;
-import dev.polyqueue.testing.TestSize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
@@ -11,8 +9,10 @@ import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import dev.polyqueue.testing.TestSize;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -172,11 +172,13 @@ class BackoffIT {
     /** The clock is frozen, and the pauses of all those messages would take far longer than the test waits. */
     @ParameterizedTest
     @MethodSource("crashes")
-    void aNewMessageIsInvokedDespiteTheBadOnesBeforeAndAfterIt(Answer crash, int bad, int batchSize, int maxReceiveCount) {
+    void aNewMessageIsInvokedDespiteTheBadOnesBeforeAndAfterIt(
+            Answer crash, int bad, int batchSize, int maxReceiveCount) {
         try (MappedQueue queue = workingQueue(false, maxReceiveCount)) {
             failWithBacklog(queue, crash, bad, batchSize);
             queue.function.handling(invocation -> invocation.bodies().equals(List.of("good")) ? SUCCESS : crash);
-            IntStream.range(0, 6).forEach(i -> queue.advance(Duration.ofSeconds(i == 0 ? 5 : 1))); // pauses now last 30 s
+            IntStream.range(0, 6)
+                    .forEach(i -> queue.advance(Duration.ofSeconds(i == 0 ? 5 : 1))); // pauses now last 30 s
 
             queue.send("before", "good", "after");
 
@@ -218,7 +220,9 @@ class BackoffIT {
             queue.function.answering(SUCCESS);
             advanceUntilEmpty(queue);
 
-            assertThat(queue.function.bodies()).filteredOn("during the outage"::equals).hasSizeGreaterThanOrEqualTo(24);
+            assertThat(queue.function.bodies())
+                    .filteredOn("during the outage"::equals)
+                    .hasSizeGreaterThanOrEqualTo(24);
         }
     }
 

@@ -15,8 +15,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -185,7 +183,8 @@ class UnseenMessagesIT {
     void aThousandBatchesWhoseConnectionsWereClosedPauseReceivingAndThenRunConcurrently() {
         try (MappedQueue queue = queue(false)) {
             queue.function.answering(Answer.closed());
-            IntStream.range(0, 100).forEach(i -> queue.send(Collections.nCopies(10, "early").toArray(String[]::new)));
+            IntStream.range(0, 100)
+                    .forEach(i -> queue.send(Collections.nCopies(10, "early").toArray(String[]::new)));
             queue.map(new FunctionDefinition(queue.function.url(), 100, null, false), members -> members.batchSize(1));
             queue.function.awaitInvocations(1_000);
             queue.awaitIdle();
