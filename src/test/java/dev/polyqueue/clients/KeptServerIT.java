@@ -75,6 +75,7 @@ class KeptServerIT {
     /** These hold nothing of an account, or messages that no queue refers to any more, which maintenance removes. */
     private static final Set<String> TABLES_THAT_KEEP_ROWS = Set.of(
             "flyway_schema_history",
+            "schema_compatibility",
             "cluster",
             "cluster_secret",
             "change_counter",
