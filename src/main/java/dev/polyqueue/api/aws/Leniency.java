@@ -1,7 +1,7 @@
 package dev.polyqueue.api.aws;
 
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.platform.AccountWarningLog;
-import dev.polyqueue.platform.log.LogRateLimiter;
 import org.apache.commons.lang3.StringUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

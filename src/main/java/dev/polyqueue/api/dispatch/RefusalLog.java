@@ -1,6 +1,6 @@
 package dev.polyqueue.api.dispatch;
 
-import dev.polyqueue.platform.log.LogRateLimiter;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,14 +1,12 @@
 package dev.polyqueue.engine.transaction;
 
 import dev.polyqueue.engine.EngineException;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,13 +19,8 @@ import org.springframework.transaction.CannotCreateTransactionException;
  */
 public final class FailureLog {
 
-    private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     private final Logger log;
-    private final LongSupplier nanoTime;
-
-    /** The time of the last warning, by format and exception class. Both come from the code, so there are few. */
-    private final Map<List<Object>, Long> warnedAt = new ConcurrentHashMap<>();
+    private final LogRateLimiter logLimiter;
 
     /** @param source the class whose logger is used */
     public FailureLog(Class<?> source) {
@@ -37,7 +30,7 @@ public final class FailureLog {
     /** @param nanoTime like {@link System#nanoTime} */
     public FailureLog(Class<?> source, LongSupplier nanoTime) {
         this.log = LoggerFactory.getLogger(source);
-        this.nanoTime = nanoTime;
+        this.logLimiter = LogRateLimiter.oncePerMinute(nanoTime);
     }
 
     /** @param format a constant with SLF4J's placeholders */
@@ -45,7 +38,7 @@ public final class FailureLog {
         Throwable cause = EngineException.causeOf(failure);
         Object[] withCause = Arrays.copyOf(arguments, arguments.length + 1, Object[].class);
         withCause[arguments.length] = cause;
-        if (!isExpected(cause) && isDue(List.of(format, cause.getClass()))) {
+        if (!isExpected(cause) && logLimiter.tryAcquire(List.of(format, cause.getClass()))) {
             log.warn(format, withCause);
         } else {
             log.debug(format, withCause);
@@ -72,11 +65,5 @@ public final class FailureLog {
     /** An {@link EngineException} or an API's error. They have no stack trace, because they are not bugs. */
     private static boolean isRefusal(Throwable cause) {
         return cause.getClass().getName().startsWith("dev.polyqueue.") && cause.getStackTrace().length == 0;
-    }
-
-    private boolean isDue(List<Object> kind) {
-        long now = nanoTime.getAsLong();
-        Long last = warnedAt.putIfAbsent(kind, now);
-        return last == null || now - last >= INTERVAL_NANOS && warnedAt.replace(kind, last, now);
     }
 }

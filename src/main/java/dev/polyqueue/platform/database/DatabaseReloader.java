@@ -1,16 +1,14 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionRunner;
-import dev.polyqueue.platform.log.LogRateLimiter;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.flywaydb.core.api.MigrationVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -108,10 +106,8 @@ class DatabaseReloader implements SmartInitializingSingleton {
         if (own == null) {
             return;
         }
-        Optional<MigrationVersion> unusable =
-                transactions.call(() -> Optional.of(own.inDatabase(jdbc)).filter(schema -> !own.isUsable(jdbc)));
-        if (unusable.isPresent()) {
-            throw Outage.schemaMismatch("it " + own.mismatch(unusable.get()));
+        if (!transactions.call(() -> own.isUsable(jdbc))) {
+            throw Outage.schemaMismatch("it " + own.mismatch(transactions.call(() -> own.inDatabase(jdbc))));
         }
     }
 

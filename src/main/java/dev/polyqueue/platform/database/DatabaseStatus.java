@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.transaction.Outage;
-import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.http;
 
-import dev.polyqueue.platform.log.LogRateLimiter;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

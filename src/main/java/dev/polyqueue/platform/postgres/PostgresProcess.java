@@ -1,6 +1,6 @@
 package dev.polyqueue.platform.postgres;
 
-import dev.polyqueue.platform.log.LogRateLimiter;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package dev.polyqueue.platform.push;
 
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.topic.Push;
 import dev.polyqueue.engine.topic.PushSender.Failure;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.transaction.DatabaseReplacedEvent;
 import dev.polyqueue.platform.AccountWarningLog;
-import dev.polyqueue.platform.log.LogRateLimiter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

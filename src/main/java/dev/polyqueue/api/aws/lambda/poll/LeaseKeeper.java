@@ -1,6 +1,7 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.aws.sqs.message.SqsReceiptCodec;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
@@ -9,7 +10,6 @@ import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.engine.transaction.FailureLog;
-import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

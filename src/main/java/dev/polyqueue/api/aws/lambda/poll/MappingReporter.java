@@ -1,13 +1,13 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
 import dev.polyqueue.api.aws.lambda.invoke.Outcome;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.message.Delivery;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.Clock;
 import dev.polyqueue.platform.AccountWarningLog;
-import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

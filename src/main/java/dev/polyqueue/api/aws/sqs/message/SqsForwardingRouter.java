@@ -1,13 +1,13 @@
 package dev.polyqueue.api.aws.sqs.message;
 
 import dev.polyqueue.api.aws.sqs.queue.Forwarding;
+import dev.polyqueue.engine.concurrent.LogRateLimiter;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.service.SendRequest;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.platform.AccountWarningLog;
-import dev.polyqueue.platform.log.LogRateLimiter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

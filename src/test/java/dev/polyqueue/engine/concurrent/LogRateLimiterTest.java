@@ -1,4 +1,4 @@
-package dev.polyqueue.platform.log;
+package dev.polyqueue.engine.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

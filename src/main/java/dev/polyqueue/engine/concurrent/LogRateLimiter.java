@@ -1,4 +1,4 @@
-package dev.polyqueue.platform.log;
+package dev.polyqueue.engine.concurrent;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
