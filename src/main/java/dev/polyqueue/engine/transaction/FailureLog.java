@@ -55,8 +55,10 @@ public final class FailureLog {
     }
 
     private static boolean isExpected(Throwable cause) {
+        if (Outage.sql(cause) != null) { // nobody else reports a statement that waits or runs for too long
+            return Outage.of(cause) != null;
+        }
         return isRefusal(cause)
-                || TransactionRetry.isUnavailability(cause)
                 || cause instanceof CannotCreateTransactionException // the work has outlived its server
                 || cause instanceof CancellationException
                 || cause instanceof RejectedExecutionException; // the server is overloaded or stopping

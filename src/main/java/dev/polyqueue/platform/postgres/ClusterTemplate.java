@@ -58,6 +58,7 @@ final class ClusterTemplate {
             return true;
         } catch (IOException e) {
             log.info("Cannot copy the database template, creating a new database instead: {}", e.getMessage());
+            log.debug("Cannot copy the database template", e);
             return false;
         }
     }

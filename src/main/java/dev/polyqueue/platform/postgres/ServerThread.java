@@ -119,7 +119,9 @@ final class ServerThread extends Thread {
             } catch (EmbeddedPostgresException e) {
                 // at first, child processes of the crashed server may still hold its shared memory
                 if (pause > 1_000 && logLimiter.tryAcquire()) {
-                    log.error("Cannot restart PostgreSQL, retrying: {}", e.getMessage());
+                    log.error("Cannot restart PostgreSQL, retrying: {}", e.getMessage(), e);
+                } else {
+                    log.debug("Cannot restart PostgreSQL yet", e);
                 }
                 closing.await(pause, TimeUnit.MILLISECONDS);
                 pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);

@@ -117,6 +117,7 @@ final class OidcLogin {
             events.publishEvent(new OidcLoginFailedEvent(request.getRemoteAddr(), code));
             if (failure instanceof ProviderUnavailableException) {
                 log.warn("{}", failure.getMessage());
+                log.debug("Cannot use the login provider", failure);
             }
         }
         String error = switch (code) {

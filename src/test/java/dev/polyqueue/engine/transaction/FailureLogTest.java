@@ -56,10 +56,18 @@ class FailureLogTest {
     }
 
     @Test
+    void aStatementThatTimesOutIsAWarning() {
+        failures.log(new IllegalStateException("slow", new SQLException("statement timeout", "57014")), "Cannot count");
+        failures.log(new StoreUnavailableException(new SQLException("lock timeout", "55P03")), "Cannot expire");
+
+        assertThat(log.lines()).hasSize(2).allMatch(line -> line.startsWith("WARN"));
+    }
+
+    @Test
     void outagesShutdownsOverloadAndRefusalsAreNoWarnings() {
         List.of(
                         new SQLException("Connection refused", "08001"),
-                        new IllegalStateException(new SQLException("statement timeout", "57014")),
+                        new StoreUnavailableException(new SQLException("disk full", "53100")),
                         StoreUnavailableException.timedOut(),
                         new CannotCreateTransactionException("", new IllegalStateException("closed")),
                         new OverloadedException(),

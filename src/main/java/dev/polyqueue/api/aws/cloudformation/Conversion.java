@@ -187,7 +187,7 @@ final class Conversion {
         if (mapping != null && !Value.isNothing(mapping) && !(mapping instanceof Value.Entries)) {
             problems.add(mapping.location(), "the properties of " + what + " must be a mapping");
         }
-        Value.members(mapping)
+        template.members(mapping)
                 .forEach((key, written) -> report(() -> {
                     Resolver resolver = GUESSED.contains(key) ? template.guessing : exact;
                     Value value = NOT_COPIED.contains(key) ? null : resolver.resolve(written);

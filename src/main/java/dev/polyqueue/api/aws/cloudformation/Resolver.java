@@ -262,7 +262,7 @@ record Resolver(Template template, Mode mode) {
     private Value sub(Value argument, Location at) {
         Value text =
                 argument instanceof Items ? arguments("Fn::Sub", argument, 1).get(0) : argument;
-        Map<String, Value> variables = Value.members(
+        Map<String, Value> variables = template.members(
                 argument instanceof Items list && list.values().size() > 1
                         ? list.values().get(1)
                         : null);

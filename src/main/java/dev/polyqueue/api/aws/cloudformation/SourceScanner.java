@@ -2,6 +2,7 @@ package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -40,17 +41,19 @@ record SourceScanner(Template template, Set<String> queues, Set<String> topics) 
 
     private void scan(Value written, Set<String> targets) {
         Value value;
+        Map<String, Value> members;
         try {
             value = template.guessing.evaluate(written);
+            members = template.members(value);
         } catch (TemplateException irrelevant) {
             return; // nothing that is created depends on it
         }
-        if (value instanceof Value.Entries mapping) {
-            mapping.entries().stream()
-                    .filter(entry -> !ONLY_MENTIONS
-                            .matcher(Problems.excerpt(entry.key()))
-                            .matches())
-                    .forEach(entry -> scan(entry.value(), targets));
+        if (value instanceof Value.Entries) {
+            members.forEach((key, member) -> {
+                if (!ONLY_MENTIONS.matcher(Problems.excerpt(key)).matches()) {
+                    scan(member, targets);
+                }
+            });
         } else if (value instanceof Value.Items list) {
             list.values().forEach(item -> scan(item, targets));
         } else {

@@ -216,6 +216,14 @@ final class Template {
         spend(location, JsonSize.of(text));
     }
 
+    /** Like {@link Value#members}, but charges for the keys, because one mapping can be read many times. */
+    Map<String, Value> members(@Nullable Value mapping) {
+        if (mapping instanceof Value.Entries keys) {
+            keys.entries().forEach(entry -> spend(entry.location(), entry.key()));
+        }
+        return Value.members(mapping);
+    }
+
     /** Adds a part to a text that a function is building, if the budget and the limit for one value allow it. */
     void append(StringBuilder text, String part, Location location) {
         if (part.length() > MAX_TEXT_LENGTH - text.length()) {

@@ -2,11 +2,12 @@ package dev.polyqueue.api.aws.web;
 
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.protocol.JsonProtocol;
-import dev.polyqueue.api.aws.protocol.QueryJsonProtocol;
 import dev.polyqueue.engine.OverloadedException;
 import dev.polyqueue.platform.http.ApiRequest;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.InvalidMediaTypeException;
+import org.springframework.http.MediaType;
 
 /** Detects the protocol of a request (SQS contract section 1). */
 public final class ProtocolSignals {
@@ -42,7 +43,14 @@ public final class ProtocolSignals {
 
     public static boolean acceptsJson(ApiRequest request) {
         String accepted = request.header("Accept");
-        return accepted != null && accepted.contains(QueryJsonProtocol.CONTENT_TYPE);
+        try {
+            return accepted != null
+                    && MediaType.parseMediaTypes(accepted).stream()
+                            .anyMatch(type -> type.equalsTypeAndSubtype(MediaType.APPLICATION_JSON)
+                                    && type.getQualityValue() > 0);
+        } catch (InvalidMediaTypeException malformed) {
+            return false;
+        }
     }
 
     /** Whether a request names its action in a form or, without a body, in the URL. */

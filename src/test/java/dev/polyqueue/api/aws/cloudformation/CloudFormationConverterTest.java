@@ -318,7 +318,15 @@ class CloudFormationConverterTest {
         String large = "x".repeat(100_000);
         String controls = "\nParameters: {P: {Type: String, Default: \"" + "\\a".repeat(50_000) + "\"}}";
         String named = "\n  Big: {Type: AWS::SQS::Queue, Properties: {QueueName: " + large + "}}";
+        String keys = lines(5_000, n -> "k" + n + ": 0,").replace("\n", " ");
+        String removed = "x: !Ref 'AWS::NoValue'"; // leaves a mapping that is a call
+        String cycle =
+                "\nMappings: {M: {a: {b: {%s, 'Fn::Sub': ['${v}', {v: {%<s, 'Fn::FindInMap': [M, a, b]}, %s}]}}}}";
         return Stream.of(
+                queues(1, "!Sub ['" + "${v}".repeat(1_000) + "', {v: !Sub ['', {" + keys + "}]}]"),
+                queues(1, "!FindInMap [M, a, b]") + cycle.formatted(removed, keys),
+                "Mappings: {M: {a: {b: {? " + large + large + ": 0}}}}\nResources:\n"
+                        + lines(200, n -> "  Q" + n + ": {Type: AWS::SQS::Queue, Properties: !FindInMap [M, a, b]}"),
                 queues(1, "!ToJsonString [" + "!Ref P,".repeat(6) + "]") + controls,
                 queues(1, "!ToJsonString [".repeat(20) + "x" + "]".repeat(20)),
                 queues(30, "NEXT, RedrivePolicy: {a: !Ref P}") + controls,

@@ -10,6 +10,7 @@ import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.FunctionEndpoint.Answer;
+import dev.polyqueue.testing.Slow;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -180,6 +181,7 @@ class UnseenMessagesIT {
     }
 
     @Test
+    @Slow
     void aThousandBatchesWhoseConnectionsWereClosedPauseReceivingAndThenRunConcurrently() {
         try (MappedQueue queue = queue(false)) {
             queue.function.answering(Answer.closed());

@@ -229,8 +229,9 @@ class WireIT {
         assertThat(http.send(signedRequest("sns", publish + "x").header("Accept", "application/json"))
                         .body())
                 .startsWith("{\"Error\":{\"Code\":\"NotFound\"");
-        assertThat(http.send(signedRequest("sns", publish).header("Accept", "*/*"))
+        assertThat(List.of("*/*", "text/xml, application/json;q=0", "application/json-patch+json", "/"))
+                .map(accepted -> http.send(signedRequest("sns", publish).header("Accept", accepted))
                         .body())
-                .contains("<PublishResponse");
+                .allMatch(body -> body.contains("<PublishResponse"));
     }
 }
