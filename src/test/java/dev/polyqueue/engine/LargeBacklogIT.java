@@ -119,6 +119,23 @@ class LargeBacklogIT {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"ONE_MESSAGE_GROUP", "FOUR_MESSAGE_GROUPS"})
+    void aReceiveThatStopsHalfwayLeavesTheRestToTheBackgroundExpiry(Backlog backlog) {
+        Queue queue = backlog.variant.create(engine);
+        send(queue, BACKLOG, backlog.message);
+        engine.clock.advance(Duration.ofMinutes(2));
+        send(queue, 1, i -> fifo("young"));
+        Queue shorter = withRetentionOfAMinute(queue);
+
+        assertThat(engine.receive(shorter, 1)).hasSize(1);
+
+        await().untilAsserted(() -> {
+            maintenance.removeExpired();
+            assertThat(rows(queue)).isOne();
+        });
+    }
+
+    @ParameterizedTest
     @EnumSource
     void aTestsClockExpiresABacklogInSteps(Backlog backlog) {
         Queue queue = backlog.variant.create(engine);
@@ -197,6 +214,10 @@ class LargeBacklogIT {
         Queue queue = backlog.variant.create(engine);
         send(queue, BACKLOG, backlog.message);
         engine.clock.advance(Duration.ofMinutes(2));
+        return withRetentionOfAMinute(queue);
+    }
+
+    private Queue withRetentionOfAMinute(Queue queue) {
         return engine.queues
                 .change(queue.key(), old -> old.withSettings(old.settings().withRetention(Duration.ofMinutes(1))))
                 .orElseThrow();

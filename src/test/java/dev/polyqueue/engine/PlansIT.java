@@ -275,6 +275,7 @@ class PlansIT {
     /** PostgreSQL refuses a prepared statement whose columns have changed, which would break a rolling upgrade. */
     @Test
     void noResultChangesWhenAMigrationAddsAColumn() throws SQLException {
+        assumeFalse(PostgresChoice.isCitus(), "Nothing is distributed here, and result_types needs PostgreSQL 16");
         TestDatabase database = TestPostgres.newDatabaseWithTables();
         Map<String, Integer> before = resultColumns(database);
         database.jdbc()

@@ -83,7 +83,11 @@ final class FifoClaim {
         }
         deliveries.delete(keys(plan.expired));
         List<List<Delivery>> deliveriesByReceiver = claim(plan);
-        messageGroups.updateHeads(plan.shortened, now);
+        long expiredUntil = request.queue().expiredUntil(now);
+        messageGroups.updateHeads(plan.shortened, now, expiredUntil);
+        if (!plan.expired.isEmpty() && ready.get(0).readyAt() > expiredUntil) {
+            scan.found(expiredUntil, 0, now); // where groups with more expired messages are now
+        }
         boolean exhaustive = !plan.stopped() && !mayHaveMoreGroups(ready);
         while (exhaustive && deliveriesByReceiver.size() < request.limits().length) {
             deliveriesByReceiver.add(List.of());

@@ -146,6 +146,7 @@ public class MessageGroupRepository {
      * <ul>
      *   <li>the marker for an empty group, if the last message has just gone;
      *   <li>the time when the first message becomes visible, if it is hidden;
+     *   <li>one retention period ago, if it has expired too. The background expiry finds its groups that way;
      *   <li>now, if the first message is visible, and the group was blocked or had another first message. This puts the
      *       group behind those that have been waiting.
      * </ul>
@@ -157,6 +158,7 @@ public class MessageGroupRepository {
                      CASE WHEN message.sequence IS NULL AND ${hasMessages(latest.ready_at)}
                             THEN ${emptySince(changed.now)}
                           WHEN message.visible_at > changed.now THEN message.visible_at
+                          WHEN message.sent_at <= :expiredUntil THEN :expiredUntil
                           WHEN message.sequence IS NOT NULL
                                AND (latest.ready_at > changed.now OR message.sequence > latest.first_sequence)
                             THEN changed.now
@@ -169,7 +171,7 @@ public class MessageGroupRepository {
                   AND message_group = changed.message_group
                 ORDER BY version DESC LIMIT 1) AS latest
               LEFT JOIN LATERAL (
-                SELECT sequence, visible_at FROM fifo_delivery
+                SELECT sequence, visible_at, sent_at FROM fifo_delivery
                 WHERE ${inPartition(queue_id)} AND consumer_group_id = changed.consumer_group_id
                   AND message_group = changed.message_group AND sequence >= latest.first_sequence
                 ORDER BY sequence LIMIT 1) AS message ON true)
@@ -313,12 +315,27 @@ public class MessageGroupRepository {
         updateHeads(groups, group -> now);
     }
 
+    /**
+     * Like {@link #updateHeads(Collection, long)}, for a caller that removes expired messages and may have left some.
+     *
+     * @param expiredUntil see {@code Queue.expiredUntil}
+     */
+    public void updateHeads(Collection<MessageGroupKey> groups, long now, long expiredUntil) {
+        updateHeads(groups, group -> now, expiredUntil);
+    }
+
     /** @param now the time of each message group's account */
     void updateHeads(Collection<MessageGroupKey> groups, ToLongFunction<MessageGroupKey> now) {
+        updateHeads(groups, now, Long.MIN_VALUE);
+    }
+
+    private void updateHeads(
+            Collection<MessageGroupKey> groups, ToLongFunction<MessageGroupKey> now, long expiredUntil) {
         List<MessageGroupKey> distinct = groups.stream().distinct().toList();
         for (QueuePartition<MessageGroupKey> part : distribution.split(distinct, MessageGroupKey::queueId)) {
             withGroups(part.sql(jdbc, UPDATE_HEADS), part.rows())
                     .param("now", longs(part.rows(), now))
+                    .param("expiredUntil", expiredUntil)
                     .update();
         }
     }

@@ -127,12 +127,6 @@ class MessageMaintenanceRepository {
             SELECT queue_id, array_agg(id) AS ids FROM gone GROUP BY queue_id
             """;
 
-    private static final String HAS_MESSAGES = """
-            SELECT EXISTS (SELECT 1 FROM fifo_delivery
-                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
-                             AND message_group = :messageGroup AND sequence >= :firstSequence)
-            """;
-
     /** Deletes the rows of message groups that became empty between two times. */
     private static final String EMPTY_GROUPS = MessageSql.expand("""
             DELETE FROM fifo_message_group WHERE ${inShard(queue_id)} AND ctid = ANY (ARRAY(
@@ -329,16 +323,6 @@ class MessageMaintenanceRepository {
                 .param("deadLetterAfter", owner.deadLetterAfter())
                 .param("firstSequence", group.firstSequence())
                 .param("limit", limit));
-    }
-
-    boolean hasMessages(LockedMessageGroup group) {
-        return jdbc.sql(HAS_MESSAGES)
-                .param("queueId", group.key().queueId())
-                .param("consumerGroupId", group.key().consumerGroupId())
-                .param("messageGroup", group.key().name())
-                .param("firstSequence", group.firstSequence())
-                .query(Boolean.class)
-                .single();
     }
 
     private static List<Expired> expired(StatementSpec statement) {

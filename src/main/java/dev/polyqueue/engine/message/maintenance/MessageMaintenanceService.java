@@ -95,13 +95,9 @@ public class MessageMaintenanceService {
             if (limit == 0) {
                 break;
             }
-            List<Expired> removed = repository.deleteExpired(group, now, limit);
-            expired.addAll(removed);
-            // A group with a new first message normally counts as ready from now on, so the next step would miss it
-            boolean unfinished = count(removed) == limit && repository.hasMessages(group);
+            expired.addAll(repository.deleteExpired(group, now, limit));
             messageGroups.updateHeads(
-                    List.of(group.key()),
-                    unfinished ? now - group.consumerGroup().retention() : now);
+                    List.of(group.key()), now, now - group.consumerGroup().retention());
         }
         return expired;
     }
