@@ -229,6 +229,8 @@ export type EventType =
   | 'deleted'
   | 'expired'
   | 'purged'
+  | 'lateDelete'
+  | 'lateExtension'
   | 'invokeFailed'
   | 'published'
   | 'skipped'

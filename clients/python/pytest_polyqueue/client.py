@@ -33,6 +33,8 @@ EventType = Literal[
     "deleted",
     "expired",
     "purged",
+    "lateDelete",
+    "lateExtension",
     "invokeFailed",
     "published",
     "skipped",
@@ -258,8 +260,9 @@ class Polyqueue:
             queue: the queue's name.
             type: the event type, or a comma-separated list of types. Defaults to "sent" for a queue, "published" for a
                 topic, and "pushed" for an endpoint. Queues have the types sent, deduplicated, dropped, received,
-                extended, released, deadLettered, redriven, deleted, expired, purged and invokeFailed. Topics have
-                published, deduplicated, skipped, pushed, pushFailed, pushAbandoned and confirmationFailed.
+                extended, released, deadLettered, redriven, deleted, expired, purged, lateDelete, lateExtension and
+                invokeFailed. Topics have published, deduplicated, skipped, pushed, pushFailed, pushAbandoned and
+                confirmationFailed.
             topic: the name of an SNS or MNS topic. Use it instead of ``queue``.
             subscription: the subscription's name, ARN or endpoint, or the name of its queue or function.
             endpoint: the phone number, email address or URL that the message was pushed to.

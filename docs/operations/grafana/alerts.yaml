@@ -90,6 +90,13 @@ groups:
         annotations:
           summary: '{{ $value | humanize }} messages from queue {{ $labels.queue }} were dead-lettered'
 
+      - alert: PolyqueueLateDeletes
+        expr: sum by (api, account, region, queue) (rate(polyqueue_deleted_late_messages_total[10m])) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: Consumers of queue {{ $labels.queue }} keep outlasting the visibility timeout
+
       - alert: PolyqueueMessagesExpired
         expr: sum by (api, account, region, queue) (increase(polyqueue_expired_messages_total[10m])) > 0
         labels: {severity: critical}

@@ -1,5 +1,5 @@
 import { Component, createRef, h } from './preact.module.js';
-import { Live } from './api.js';
+import { Live, server } from './api.js';
 import { ask, showDialog } from './dialog.js';
 import { tags } from './elements.js';
 import { count, messages } from './format.js';
@@ -50,17 +50,49 @@ export const redriveQuestion = ({ sources }, number) => ({
   title: `Redrive ${messages(number)}${sources.length === 1 ? ` to ${sources[0]}` : ''}?`,
 });
 
+/** Each page takes the server up to a quarter of a second. */
+const MAX_PAGES = 8;
+
+/**
+ * Warns before a redrive of messages that their consumer has already finished, although too late.
+ *
+ * @param criteria as the server names them
+ * @param {string[]} [keys] limits it to these messages
+ */
+export async function repeatWarning(api, criteria, keys) {
+  if (!server.testTools || (criteria.cause ?? 'lateDelete') !== 'lateDelete') {
+    return undefined;
+  }
+  let found = 0;
+  let after;
+  let pages = 0;
+  try {
+    do {
+      const page = await api.get('/messages', { ...criteria, cause: 'lateDelete', limit: 500, after });
+      found += page.messages.filter(({ key }) => !keys || keys.includes(key)).length;
+      after = page.next;
+    } while (after && ++pages < MAX_PAGES);
+  } catch (failure) {
+    return `Could not check whether a consumer has already finished any of them. ${failure.message}`;
+  }
+  const some = `${after ? 'at least ' : ''}${messages(found)}`;
+  return found > 0
+    ? `A consumer has already finished ${some}, but too late. ${found === 1 ? 'It' : 'They'} may be processed again.`
+    : undefined;
+}
+
 /**
  * Asks, and then changes messages as they are shown: those that have changed since are left alone.
  *
  * @param done receives a description of the result
  * @param question overrides the texts of the confirmation dialog
  */
-export function act(api, group, action, keys, done, question) {
+export async function act(api, group, action, keys, done, question) {
   const { name, isDangerous } = ACTIONS[action];
   ask({
     title: `${name} ${messages(keys.length)}?`,
     text: meaning(action, keys.length),
+    warning: action === 'redrive' ? await repeatWarning(api, { group }, keys) : undefined,
     action: name,
     isDangerous,
     ...question,
@@ -94,7 +126,7 @@ export function actOnAll(api, action, criteria, what, started) {
 }
 
 /**
- * @typedef {{ perSecond: string, task?: Schemas['TaskView'], failure?: string, isStarted?: boolean }} AllQuestionState
+ * @typedef {{ perSecond: string, task?: Schemas['TaskView'], warning?: string, failure?: string, isStarted?: boolean }} AllQuestionState
  */
 
 /**
@@ -121,6 +153,7 @@ class AllQuestion extends Component {
   async select() {
     const { api, action, criteria } = this.props;
     try {
+      this.setState({ warning: action === 'redrive' ? await repeatWarning(api, criteria) : undefined });
       const task = await api.request('POST', '/tasks', criteria, { action, start: false });
       this.setState({ task });
       this.live = new Live(async () => {
@@ -160,7 +193,7 @@ class AllQuestion extends Component {
 
   render() {
     const { action, what } = this.props;
-    const { task, failure, isStarted, perSecond } = this.state;
+    const { task, warning, failure, isStarted, perSecond } = this.state;
     const { name, isDangerous } = ACTIONS[action];
     const isCounted = task?.status === 'selected';
     const total = task?.selected ?? 0;
@@ -177,6 +210,7 @@ class AllQuestion extends Component {
               : `There are no messages${what}.`
             : `Found ${messages(total)} so far`,
         ),
+        warning && p({ class: 'alarm' }, warning),
         action === 'redrive' &&
           label(
             'Maximum messages per second',
@@ -226,7 +260,8 @@ export class TaskNotice extends Component {
     const isRunning = status === 'running';
     const handled = done + changed + withoutSource;
     const stopped = status === 'completed' ? '' : ` Stopped with ${count(selected - handled)} remaining.`;
-    if (isHidden || !['running', 'completed', 'cancelled', 'failed'].includes(status) || selected === 0) {
+    const wasDeclined = status === 'cancelled' && handled === 0;
+    if (isHidden || wasDeclined || !['running', 'completed', 'cancelled', 'failed'].includes(status) || selected === 0) {
       return null;
     }
     return div(

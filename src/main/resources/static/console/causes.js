@@ -3,6 +3,7 @@ import { Live, server } from './api.js';
 import { actionName, actOnAll } from './bulk.js';
 import { tags, unseenHead, when } from './elements.js';
 import { count, messages } from './format.js';
+import { CAUSES } from './reasons.js';
 import { address, filter } from './route.js';
 import { criteria, described } from './search.js';
 
@@ -24,9 +25,9 @@ const MAX_SHOWN = 200;
  */
 
 /**
- * Dead letters by the queue that they come from and by an attribute, such as the error.
+ * Dead letters by the queue that they come from, by their cause and by an attribute, such as the error.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'clock' | 'changed' | 'changes'>, CausesState>}
+ * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'clock' | 'changed' | 'changes'>, CausesState>}
  */
 export class CausesScreen extends Component {
   /** @type {CausesState} */
@@ -70,7 +71,7 @@ export class CausesScreen extends Component {
           return;
         }
         for (const kind of page.kinds) {
-          const key = JSON.stringify([kind.source, kind.value]);
+          const key = JSON.stringify([kind.source, kind.cause?.kind, kind.value]);
           kinds.set(key, sum(kinds.get(key), kind));
         }
         attributes = [...new Set([...attributes, ...page.attributes])].sort();
@@ -133,6 +134,7 @@ export class CausesScreen extends Component {
           thead(
             tr(
               th('Source'),
+              th('Cause'),
               name && th(name),
               th({ class: 'number' }, 'Messages'),
               th({ class: 'number wide' }, 'Oldest'),
@@ -157,7 +159,7 @@ export class CausesScreen extends Component {
   }
 
   /** @param {Schemas['DeadLetterKind']} kind */
-  row({ source, value, messages: number, oldest, newest }, name) {
+  row({ source, cause, value, messages: number, oldest, newest }, name) {
     const {
       route: {
         queue,
@@ -168,14 +170,20 @@ export class CausesScreen extends Component {
     const filters = {
       group,
       source,
+      cause: cause?.kind ?? 'none',
       withoutSource: source || group ? undefined : 'true',
       ...(!name ? {} : value === undefined ? { withoutAttribute: name } : { by: 'attribute', name, value }),
     };
     return tr(
-      { key: JSON.stringify([source, value]) },
+      { key: JSON.stringify([source, cause?.kind, value]) },
       td(
         { class: 'name' },
-        a({ class: 'row', href: address({ queue, filters }) }, source ?? (group ? 'This queue' : 'Sent directly')),
+        a({ class: 'row', href: address({ queue, filters }) }, source ?? (group ? 'This queue' : this.sender(cause))),
+      ),
+      td(
+        { class: 'cause' },
+        cause && CAUSES[cause.kind][0],
+        cause && p({ class: 'note', dir: 'auto' }, number > 1 && cause.kind !== 'unknown' && 'For example: ', cause.explanation),
       ),
       name && td({ dir: 'auto' }, value ?? span({ class: 'note' }, 'none')),
       td({ class: 'number' }, count(number)),
@@ -186,6 +194,11 @@ export class CausesScreen extends Component {
         !server.readOnly && [(source || group) && this.action('redrive', filters), this.action('delete', filters)],
       ),
     );
+  }
+
+  /** Where messages came from that no queue has dead-lettered. */
+  sender(cause) {
+    return cause ? 'A topic' : this.props.queue.subscriptionDeadLetters ? 'A topic, or sent directly' : 'Sent directly';
   }
 
   action(action, filters) {

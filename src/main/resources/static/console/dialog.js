@@ -7,6 +7,7 @@ const { button, dialog, form, h2, input, label, p, strong } = tags;
  * @typedef {object} Asked
  * @property {string} title
  * @property {string} text
+ * @property {string} [warning] follows the text, and stands out
  * @property {string} action what the button says
  * @property {string} [name] must be typed first, if given
  * @property {boolean} [isDangerous] whether something is lost; by default, if a name must be typed
@@ -66,7 +67,7 @@ class Question extends Component {
   };
 
   render() {
-    const { title, text, name, action, isDangerous = name, close } = this.props;
+    const { title, text, warning, name, action, isDangerous = name, close } = this.props;
     const { typed, running, failure } = this.state;
     return dialog(
       { ref: this.dialog, onClose: close, 'aria-labelledby': 'question' },
@@ -74,6 +75,7 @@ class Question extends Component {
         { onSubmit: this.answer },
         h2({ id: 'question' }, title),
         p(text),
+        warning && p({ class: 'alarm' }, warning),
         name &&
           label(
             'Type ',

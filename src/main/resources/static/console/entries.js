@@ -16,6 +16,8 @@ const EVENTS = {
   received: ['Received', 'inFlight'],
   extended: ['Extended', 'inFlight'],
   released: ['Released', 'visible'],
+  lateDelete: ['Late delete', 'dead'],
+  lateExtension: ['Late extension', 'dead'],
   invokeFailed: ['Function failed', 'dead'],
   deadLettered: ['Dead-lettered', 'dead'],
   redriven: ['Redriven', 'gone'],

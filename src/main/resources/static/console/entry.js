@@ -112,7 +112,7 @@ export class EntryPanel extends Component {
               { key: each.number, 'aria-current': each.number === number ? 'step' : undefined },
               moment(each.time),
               eventName(each),
-              div(sourceName(each)),
+              div(sourceName(each), each.type.startsWith('late') && reasonList(each, 'note')),
             ),
           ),
         ),

@@ -6,7 +6,7 @@ import { sendCommand } from './command.js';
 import { closeLink, copyButton, mark, tags, when } from './elements.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
-import { reasonList } from './reasons.js';
+import { CAUSES, reasonList } from './reasons.js';
 import { address, NEW } from './route.js';
 import { searchedText } from './search.js';
 import { stateNames } from './states.js';
@@ -83,6 +83,13 @@ export class MessagePanel extends Component {
         ),
         close,
       ),
+      state !== 'gone' &&
+        message.cause &&
+        div(
+          { class: 'notice cause' },
+          p({ class: message.cause.kind === 'unknown' ? '' : 'alarm' }, CAUSES[message.cause.kind][0]),
+          p({ dir: 'auto' }, message.cause.explanation),
+        ),
       message.body !== undefined && [
         this.actions(shown),
         h(Body, {
@@ -182,7 +189,9 @@ export class MessagePanel extends Component {
         'Received',
         receiveCount !== undefined &&
           (receiveCount === 0
-            ? 'Never'
+            ? deadLetterSource
+              ? 'Not in this queue'
+              : 'Never'
             : [
                 receiveCount === 1 ? 'Once' : `${count(receiveCount)} times`,
                 firstReceived && [', first ', when(firstReceived, `${clock.since(firstReceived)} ago`)],
@@ -252,7 +261,11 @@ const EVENTS = {
   released: 'Released',
   deadLettered: 'Moved to the dead-letter queue',
   redriven: 'Returned by a redrive',
+  lateDelete: 'Late delete',
+  lateExtension: 'Late extension',
   invokeFailed: 'Function failed',
+  pushFailed: 'Push failed',
+  pushAbandoned: 'Push abandoned',
   deleted: 'Deleted',
   expired: 'Expired',
   purged: 'Purged',
@@ -284,7 +297,7 @@ function history(events) {
             visibleAt &&
               (type === 'received' || type === 'extended') &&
               small('until ', when(visibleAt, momentAfter(time, visibleAt))),
-            queue && reasonList(events[i], 'note'),
+            type !== 'published' && reasonList(events[i], 'note'),
           ),
         ),
       ),

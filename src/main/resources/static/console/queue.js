@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { Activity } from './activity.js';
 import { Live, QueueApi, server } from './api.js';
-import { TaskNotice } from './bulk.js';
+import { repeatWarning, TaskNotice } from './bulk.js';
 import { CausesScreen } from './causes.js';
 import { queueAddress } from './command.js';
 import { ComposePanel } from './compose.js';
@@ -30,7 +30,7 @@ const TABS = ['', 'visible', 'inFlight', 'delayed'];
  */
 const VIEWS = [
   ['message-groups', 'Message groups', (queue) => queue.fifo],
-  ['causes', 'Causes', (queue, group) => queue.sources.length > 0 || Boolean(group.deadLettersOf)],
+  ['causes', 'Causes', (queue, group) => queue.sources.length > 0 || queue.subscriptionDeadLetters || Boolean(group.deadLettersOf)],
   ['groups', 'Consumer groups', (queue) => queue.api === 'OCI'],
   ['triggers', 'Triggers', (queue) => queue.mappings.length > 0],
   ['activity', 'Activity', () => true],
@@ -150,7 +150,7 @@ export class QueueScreen extends Component {
       case 'message-groups':
         return h(MessageGroupsScreen, { api, route, clock, changed });
       case 'causes':
-        return h(CausesScreen, { api, route, clock, changed, changes });
+        return h(CausesScreen, { api, route, queue, clock, changed, changes });
       case 'groups':
         return h(ConsumerGroups, { queue, api, refresh });
       case 'triggers':
@@ -235,6 +235,12 @@ export class QueueScreen extends Component {
       ),
       // The send form gives its own reasons
       queue.dropped > 0 && this.props.route.message !== NEW && h(DroppedNotice, { queue }),
+      queue.deletedLate > 0 &&
+        p(
+          { class: 'notice' },
+          `${count(queue.deletedLate)} late ${queue.deletedLate === 1 ? 'delete' : 'deletes'} since this server started.`,
+          ' A consumer has outlasted its visibility timeout, so messages may be processed twice.',
+        ),
       redrive && this.redriveProgress(redrive, isMoving),
       queue.tasks
         .filter((task) => Date.parse(task.now) - Date.parse(task.progressed) < RECENT)
@@ -380,7 +386,7 @@ export class QueueScreen extends Component {
     });
   };
 
-  redrive = () => {
+  redrive = async () => {
     const { queue } = this.state;
     const target = queue.sources.length === 1 ? queue.sources[0] : 'their source queues';
     ask({
@@ -388,6 +394,7 @@ export class QueueScreen extends Component {
       text:
         `This returns ${messages(queue.visible)} to ${target},` +
         ' including any that are not shown here. Consumers can then receive them again.',
+      warning: await repeatWarning(this.api, {}),
       action: 'Redrive',
       run: () => this.api.request('POST', '/redrive').then(() => this.live?.now()),
     });

@@ -2,6 +2,18 @@ import { tags } from './elements.js';
 
 const { code, li, ul } = tags;
 
+/** The causes of dead letters: each one's title, and how a sentence says that messages have it. */
+export const CAUSES = {
+  lateDelete: ['The consumer finished too late', 'were finished too late'],
+  lateExtension: ['The consumer was still working', 'were extended too late'],
+  released: ['The consumer released it', 'were released'],
+  noResponse: ['The consumer never responded', 'got no response'],
+  functionFailed: ['The function failed', 'made a function fail'],
+  pushFailed: ['The push failed', 'could not be pushed'],
+  unknown: ['The cause is unknown', 'have an unknown cause'],
+  none: ['No recorded cause', 'have no recorded cause'],
+};
+
 /** The server quotes filters in backticks, for readers of plain text. */
 const QUOTED = /(?<=[ (])`(.+?)`(?=[ ,)]|$)/s;
 

@@ -1,6 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { ColumnChooser } from './columns.js';
 import { SearchField, tags } from './elements.js';
+import { CAUSES } from './reasons.js';
 import { filter } from './route.js';
 import { stateNames } from './states.js';
 
@@ -26,7 +27,8 @@ const RESTRICTIONS = {
   messageGroup: 'Message group',
   source: 'Dead letters from',
   withoutAttribute: 'Without attribute',
-  withoutSource: 'Sent directly',
+  withoutSource: 'From no other queue',
+  cause: 'Cause:',
 };
 
 /**
@@ -36,11 +38,11 @@ const RESTRICTIONS = {
  * @param {number} now the time of the account
  */
 export function criteria(
-  { state, order, group, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource },
+  { state, order, group, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource, cause },
   now,
 ) {
   const text = !value ? {} : by ? name && { [`${by}.${name}`]: value } : { search: value };
-  return { state, order, group, messageGroup, source, withoutAttribute, withoutSource, ...text, ...period(sent, now) };
+  return { state, order, group, messageGroup, source, withoutAttribute, withoutSource, cause, ...text, ...period(sent, now) };
 }
 
 /**
@@ -48,8 +50,8 @@ export function criteria(
  *
  * @param {Filters} filters
  */
-export function isSearch({ by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource }) {
-  return Boolean((value && (!by || name)) || sent || messageGroup || source || withoutAttribute || withoutSource);
+export function isSearch({ by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource, cause }) {
+  return Boolean((value && (!by || name)) || sent || messageGroup || source || withoutAttribute || withoutSource || cause);
 }
 
 /**
@@ -88,7 +90,7 @@ function period(sent, now) {
  * @param {string} api
  */
 export function described(
-  { state, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource },
+  { state, by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource, cause },
   api,
 ) {
   const parts = [
@@ -98,7 +100,8 @@ export function described(
     messageGroup && `are in message group ${messageGroup}`,
     source && `came from ${source}`,
     withoutAttribute && `have no ${withoutAttribute} attribute`,
-    withoutSource && 'were sent directly to this queue',
+    withoutSource && 'came from no other queue',
+    CAUSES[cause]?.[1],
     sent &&
       `were sent ${
         { hour: 'in the last hour', day: 'in the last 24 hours', today: 'today', yesterday: 'yesterday' }[sent] ??
@@ -193,7 +196,7 @@ export class SearchForm extends Component {
           span(
             { key, class: 'restriction' },
             title,
-            filters[key] !== 'true' && span({ dir: 'auto' }, filters[key]),
+            filters[key] !== 'true' && span({ dir: 'auto' }, (key === 'cause' && CAUSES[filters.cause]?.[0]) || filters[key]),
             button(
               {
                 type: 'button',

@@ -127,7 +127,7 @@ class PlansIT {
             Map.entry(
                     "DeadLetterRepository.READ_FIFO",
                     List.of("fifo_delivery_pkey", "consumer_group_id = message_group = sequence")),
-            Map.entry("DeliveryRepository.FIND_MOVED", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
+            Map.entry("DeliveryRepository.LOCATE", List.of("moved_delivery_pkey", "consumer_group_id = id =")),
             Map.entry(
                     "MessageGroupRepository.LOCK",
                     List.of("fifo_message_group_pkey", "consumer_group_id = message_group =")),

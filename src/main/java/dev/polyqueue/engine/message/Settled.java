@@ -6,8 +6,10 @@ import org.jspecify.annotations.Nullable;
  * The result of deleting a delivery or changing its visibility.
  *
  * @param receipt the new receipt after a visibility change, else null
+ * @param late whether the message's row proves that the receive's visibility timeout had ended; see
+ *     {@code Settlement.isLate}
  */
-public record Settled(Outcome outcome, @Nullable Receipt receipt) {
+public record Settled(Outcome outcome, @Nullable Receipt receipt, boolean late) {
 
     public enum Outcome {
         /** Done as asked. */
@@ -18,11 +20,15 @@ public record Settled(Outcome outcome, @Nullable Receipt receipt) {
         STALE
     }
 
-    public static final Settled DONE = new Settled(Outcome.DONE, null);
-    public static final Settled GONE = new Settled(Outcome.GONE, null);
-    public static final Settled STALE = new Settled(Outcome.STALE, null);
+    public static final Settled DONE = new Settled(Outcome.DONE, null, false);
+    public static final Settled GONE = new Settled(Outcome.GONE, null, false);
+    public static final Settled STALE = new Settled(Outcome.STALE, null, false);
 
     public static Settled moved(Receipt receipt) {
-        return new Settled(Outcome.DONE, receipt);
+        return new Settled(Outcome.DONE, receipt, false);
+    }
+
+    public Settled withLate(boolean isLate) {
+        return isLate == late ? this : new Settled(outcome, receipt, isLate);
     }
 }

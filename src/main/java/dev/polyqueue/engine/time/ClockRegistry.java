@@ -68,6 +68,11 @@ public final class ClockRegistry {
         return new Times(now, own);
     }
 
+    /** An opaque value that changes whenever a test moves, freezes or releases the account's clock. */
+    public Object setting(String account) {
+        return settings.getOrDefault(account, Setting.NONE);
+    }
+
     /** Whether an account's clock is frozen. */
     public boolean isFrozen(String account) {
         return settings.getOrDefault(account, Setting.NONE).frozenAt != null;

@@ -49,6 +49,14 @@ interface TopicRepository extends JpaRepository<TopicEntity, Long> {
     List<SubscriptionEntity> findSubscriptions(
             Provider provider, String region, String attribute, String value, long afterId, Limit limit);
 
+    @Query("""
+            select count(s) from SubscriptionEntity s join s.topic t
+            where t.provider = :provider and s.deadLetterQueue = :name
+              and coalesce(s.deadLetterAccount, t.account) = :account
+              and coalesce(s.deadLetterRegion, t.region) = :region
+            """)
+    long countSubscriptionsWithDeadLetterQueue(Provider provider, String account, String region, String name);
+
     /** A topic and the earliest expiry time among its subscriptions. */
     record Expiry(Provider provider, String account, String region, String name, Instant at) {
 

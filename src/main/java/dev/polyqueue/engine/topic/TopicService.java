@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.topic;
 
 import dev.polyqueue.engine.queue.Provider;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -117,6 +118,14 @@ public class TopicService {
         return repository.findSubscriptions(provider, region, attribute, value, afterId, Limit.of(limit)).stream()
                 .map(subscription -> new TopicSubscription(subscription.topic().key(), subscription.toSubscription()))
                 .toList();
+    }
+
+    /** Whether a subscription uses the queue as its dead-letter queue. */
+    @Transactional(readOnly = true)
+    public boolean isDeadLetterQueue(QueueKey queue) {
+        return repository.countSubscriptionsWithDeadLetterQueue(
+                        queue.provider(), queue.account(), queue.region(), queue.name())
+                > 0;
     }
 
     /**

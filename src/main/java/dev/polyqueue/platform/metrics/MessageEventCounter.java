@@ -28,6 +28,7 @@ public final class MessageEventCounter implements MessageObserver {
         DROPPED("messages accepted by this server that matched no consumer group's filter"),
         RECEIVED("deliveries by this server; a message delivered twice counts twice"),
         DELETED("messages deleted by consumers through this server"),
+        DELETED_LATE("deletes through this server, accepted or not, that provably came after the visibility timeout"),
         /** Counted for the queue that the message was moved out of. */
         DEAD_LETTERED("messages dead-lettered by this server after too many receives"),
         EXPIRED("messages removed by this server after their retention period"),
@@ -65,10 +66,13 @@ public final class MessageEventCounter implements MessageObserver {
     @Override
     public void deleted(Queue queue, List<Receipt> receipts, List<Settled> results) {
         int done = 0;
+        int late = 0;
         for (Settled result : results) {
             done += result.outcome() == Settled.Outcome.DONE ? 1 : 0;
+            late += result.late() ? 1 : 0;
         }
         add(Event.DELETED, queue.id(), done);
+        add(Event.DELETED_LATE, queue.id(), late);
     }
 
     @Override

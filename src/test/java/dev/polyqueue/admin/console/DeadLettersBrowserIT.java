@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
+import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Returns dead letters by their cause with the console in a browser. */
 @Slow
@@ -68,5 +71,55 @@ class DeadLettersBrowserIT {
         pages.seeNoText("Timeout");
         assertThat(bodies("shop")).containsExactlyInAnyOrder("order 1", "order 2");
         assertThat(bodies("failed")).containsExactly("order 3");
+    }
+
+    @Test
+    void aSlowConsumersDeadLetterIsToldFromAPoisonMessageAndItsRedriveWarns() {
+        client.createQueue("failed");
+        String queue = client.createQueueWithDeadLetters("shop", "failed");
+        client.sendJson("POST", "/_polyqueue/clock/freeze?account=" + client.account, "");
+        client.send(queue, "poison", "slow", "slow but first");
+        Map<String, String> handles = client
+                .sqs
+                .receiveMessage(request ->
+                        request.queueUrl(queue).maxNumberOfMessages(10).visibilityTimeout(2))
+                .messages()
+                .stream()
+                .collect(Collectors.toMap(Message::body, Message::receiptHandle));
+        client.sendJson("POST", "/_polyqueue/clock/advance?account=" + client.account, "{\"by\":\"9s\"}");
+        client.sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(handles.get("slow but first")));
+        client.sqs.receiveMessage(request -> request.queueUrl(queue));
+        client.sqs.deleteMessage(request -> request.queueUrl(queue).receiptHandle(handles.get("slow")));
+        String warning = "A consumer has already finished 1 message, but too late. It may be processed again.";
+
+        pages.open("SQS/" + client.account + "/us-east-1/shop");
+        pages.seeText("1 late delete since this server started");
+        pages.picture("late-deletes");
+        pages.open("SQS/" + client.account + "/us-east-1/failed");
+        pages.press("Redrive all");
+        pages.seeText(warning);
+        pages.picture("redrive-warning");
+        pages.press("Cancel");
+        pages.see(By.linkText("Causes")).click();
+        pages.seeText("The consumer never responded");
+        pages.picture("late-causes");
+        pages.see(By.xpath("//tr[contains(., 'never responded')]//button[.='Redrive']"))
+                .click();
+        pages.seeText("that came from shop and got no response");
+        pages.seeNoText("may be processed again");
+        pages.press("Cancel");
+        pages.see(By.xpath("//tr[contains(., 'too late')]//button[.='Redrive']"))
+                .click();
+        pages.seeText(warning);
+        pages.press("Cancel");
+        pages.see(By.xpath("//tr[contains(., 'too late')]//a")).click();
+        pages.seeNoText("poison");
+        pages.see(By.cssSelector(".list a.row")).click();
+        assertThat(pages.see(By.cssSelector(".message .cause")).getText())
+                .contains("The consumer finished too late", "after 9 s, but the visibility timeout is 2 s");
+        pages.picture("late-dead-letter");
+        pages.see(By.xpath("//article//button[.='Redrive']")).click();
+        pages.seeText(warning);
+        pages.press("Cancel");
     }
 }

@@ -43,6 +43,20 @@ class TriggerChecksIT extends TriggerFixture {
     }
 
     @Test
+    void aFunctionsErrorIsTheCauseOfItsDeadLetter() {
+        endpoint.answering(FAILURE);
+        attach("orders");
+        send("orders", "a");
+
+        must("clock/advance-until-dead-lettered", "{'queue':'orders'}");
+
+        assertThat(tools.get("queues/dead/dead-letters").at("/kinds/0/cause").toString())
+                .contains("functionFailed")
+                .containsIgnoringCase(FAILURE_REASON);
+        assertThat(events("type=lateDelete,lateExtension", "type")).isEmpty();
+    }
+
+    @Test
     void aFailedCheckNamesTheBatchingWindowUnlessTheFunctionHasFailed() {
         String check = "events?queue=orders&type=deleted&atLeast=1";
         must("clock/freeze", "");

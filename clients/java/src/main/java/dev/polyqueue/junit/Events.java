@@ -97,6 +97,16 @@ public final class Events {
         return inQueue(queue).type("dropped");
     }
 
+    /** A consumer tried to delete a message after its visibility timeout. {@link MessageEvent#reason} says how late. */
+    public static Events lateDelete(String queue) {
+        return inQueue(queue).type("lateDelete");
+    }
+
+    /** Like {@link #lateDelete}, for an attempt to extend the visibility timeout. */
+    public static Events lateExtension(String queue) {
+        return inQueue(queue).type("lateExtension");
+    }
+
     /** A Lambda function failed to process a message. {@link MessageEvent#reason} contains its error. */
     public static Events invokeFailed(String queue) {
         return inQueue(queue).type("invokeFailed");

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param decodedBody the body with Base64 and envelopes removed; equal to {@code body} if there are none
  * @param attributes the message attributes by name; binary values are in Base64
  * @param receiveCount the receive count at the time of the event
- * @param reason why a consumer group or subscription did not receive the message, why an invocation failed, or why a
- *     trigger's filter deleted the message; null for other events
+ * @param reason why a consumer group or subscription did not receive the message, how late a consumer was, why an
+ *     invocation failed, or why a trigger's filter deleted the message; null for other events
  */
 public record MessageEvent(
         String type,

@@ -158,6 +158,10 @@ public record ConsoleMessageFilter(
         return new ConsoleMessageFilter(other, exact, needsBody, searched, fields);
     }
 
+    ConsoleMessageFilter and(Predicate<Message> condition) {
+        return new ConsoleMessageFilter(criteria, exact.and(condition), needsBody, searched, fields);
+    }
+
     /** The text of an attribute; null if there is none. */
     static @Nullable String attribute(Message message, String name) {
         Attribute attribute = message.attributes().find(name);

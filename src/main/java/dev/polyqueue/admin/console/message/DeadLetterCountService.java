@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.testtools.history.DeadLetterCause;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.Attributes.Attribute;
@@ -20,8 +21,10 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
@@ -40,11 +43,14 @@ class DeadLetterCountService {
     private final QueueCatalog catalog;
     private final MessageSearchService search;
     private final ApiRegistry apis;
+    private final DeadLetterCauseFinder causes;
 
-    DeadLetterCountService(QueueCatalog catalog, MessageSearchService search, ApiRegistry apis) {
+    DeadLetterCountService(
+            QueueCatalog catalog, MessageSearchService search, ApiRegistry apis, DeadLetterCauseFinder causes) {
         this.catalog = catalog;
         this.search = search;
         this.apis = apis;
+        this.causes = causes;
     }
 
     DeadLetterCounts count(
@@ -57,7 +63,10 @@ class DeadLetterCountService {
         return new Count(queue, QueueCatalog.consumerGroup(queue, group), all, by).continueAfter(start);
     }
 
-    private record Cause(@Nullable String source, @Nullable String value) {}
+    private record Key(
+            @Nullable String source,
+            DeadLetterCause.@Nullable Kind cause,
+            @Nullable String value) {}
 
     private final class Count {
 
@@ -65,13 +74,15 @@ class DeadLetterCountService {
         private final ConsumerGroup consumerGroup;
         private final SearchCriteria all;
         private final @Nullable String attribute;
-        private final Map<Cause, DeadLetterKind> kinds = new LinkedHashMap<>();
+        private final Function<Message, Optional<DeadLetterCause>> causeOf;
+        private final Map<Key, DeadLetterKind> kinds = new LinkedHashMap<>();
         private final Set<String> attributes = new TreeSet<>();
 
         Count(Queue queue, ConsumerGroup consumerGroup, SearchCriteria all, @Nullable String attribute) {
             this.queue = queue;
             this.consumerGroup = consumerGroup;
             this.all = all;
+            this.causeOf = causes.in(queue, consumerGroup);
             this.attribute = attribute == null || attribute.isEmpty() ? null : attribute;
         }
 
@@ -95,8 +106,11 @@ class DeadLetterCountService {
             String source = message.deadLetterSource();
             String value = attribute == null ? null : ConsoleMessageFilter.attribute(message, attribute);
             Instant sent = Instant.ofEpochMilli(message.sentAt());
+            DeadLetterCause cause = causeOf.apply(message).orElse(null);
             kinds.merge(
-                    new Cause(source, value), new DeadLetterKind(source, value, 1, sent, sent), DeadLetterKind::plus);
+                    new Key(source, cause == null ? null : cause.kind(), value),
+                    new DeadLetterKind(source, cause, value, 1, sent, sent),
+                    DeadLetterKind::plus);
             for (Attribute each : message.attributes().user()) {
                 if (attributes.size() < MAX_ATTRIBUTES) {
                     attributes.add(each.name());

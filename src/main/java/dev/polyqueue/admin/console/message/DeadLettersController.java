@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Counts dead letters by source queue and by the value of an attribute, such as an error type. */
+/** Counts dead letters by source queue, by cause and by the value of an attribute, such as an error type. */
 @Tag(name = "Messages")
 @RestController
 @ConditionalOnConsole
@@ -26,10 +26,11 @@ class DeadLettersController {
     /**
      * Counts dead letters by source and cause. Each request spends up to a quarter of a second counting. As long as
      * the response includes {@code next}, repeat the request with that value as {@code after}, and add up the counts.
-     * To redrive the counted messages, use {@code createTask} with {@code source} and {@code attribute.<name>}.
+     * To redrive the counted messages, use {@code createTask} with {@code source}, {@code cause} and
+     * {@code attribute.<name>}.
      *
      * @param group a consumer group or dead-letter group. By default, the primary consumer group
-     * @param by the name of the attribute that holds the cause. By default, messages are counted by source only
+     * @param by the name of an attribute to count by as well, such as one that holds an error type
      * @param after the value of {@code next} in the previous response
      */
     @GetMapping

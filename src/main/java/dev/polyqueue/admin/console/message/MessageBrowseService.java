@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.message;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
+import dev.polyqueue.admin.testtools.history.DeadLetterCause;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiRegistry;
@@ -38,6 +39,7 @@ class MessageBrowseService {
     private final MessageSearchService search;
     private final ClockRegistry clocks;
     private final ApiRegistry apis;
+    private final DeadLetterCauseFinder causes;
     private final @Nullable MessageHistory history;
 
     /** @param history null if the test tools are off */
@@ -46,11 +48,13 @@ class MessageBrowseService {
             MessageSearchService search,
             ClockRegistry clocks,
             ApiRegistry apis,
+            DeadLetterCauseFinder causes,
             @Nullable MessageHistory history) {
         this.catalog = catalog;
         this.search = search;
         this.clocks = clocks;
         this.apis = apis;
+        this.causes = causes;
         this.history = history;
     }
 
@@ -62,18 +66,21 @@ class MessageBrowseService {
             int limit) {
         MessagePosition start = MessageKeys.parseCursor(after);
         Queue queue = catalog.find(reference);
-        ConsoleMessageFilter filter = ConsoleMessageFilter.of(parameters, apis.of(queue));
-        return page(queue, QueueCatalog.consumerGroup(queue, group), filter, start, limit);
+        ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
+        return page(queue, chosen, causes.filter(parameters, queue, chosen), start, limit);
     }
 
     MessageView show(QueueReference reference, String key, @Nullable String group, boolean body) {
         MessagePosition position = MessageKeys.parse(key);
         Queue queue = catalog.find(reference);
-        Optional<FoundMessage> found = search.find(queue, QueueCatalog.consumerGroup(queue, group), position, body);
-        @Nullable List<EventView> events = history == null ? null : history.of(queue, position.id());
+        ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
+        Optional<FoundMessage> found = search.find(queue, chosen, position, body);
+        @Nullable List<EventView> events = history == null ? null : history.of(queue, chosen, position.id());
         String id = apis.messageId(queue, position.id());
         if (found.isPresent()) {
-            return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events);
+            DeadLetterCause cause =
+                    causes.in(queue, chosen).apply(found.get().message()).orElse(null);
+            return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events, cause);
         }
         if (events == null || events.isEmpty()) {
             throw InvalidRequestException.notFound(

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.console.message;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.polyqueue.admin.MessageBodies;
+import dev.polyqueue.admin.testtools.history.DeadLetterCause;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.engine.message.Attributes.Attribute;
 import dev.polyqueue.engine.message.Message;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes the attributes that the sender set; absent in a list
  * @param systemAttributes the attributes that the API set; absent in a list
  * @param history the message's events; absent in a list, or if the test tools are off
+ * @param cause why it is a dead letter; absent in a list, or if it is not known to be one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MessageView(
@@ -62,7 +64,8 @@ public record MessageView(
         @Nullable String deadLetterSource,
         @Nullable List<AttributeView> attributes,
         @Nullable Map<String, String> systemAttributes,
-        @Nullable List<EventView> history) {
+        @Nullable List<EventView> history,
+        @Nullable DeadLetterCause cause) {
 
     /** The system attributes of SQS and MNS that have fields of their own here. */
     private static final String GROUP = "MessageGroupId";
@@ -102,7 +105,18 @@ public record MessageView(
 
     /** @param now the time on the account's clock */
     public static MessageView inList(String id, FoundMessage found, long now) {
-        return of(id, found, now, PREVIEW_LENGTH, decodedPreview(found.message().body()), null, null, null, null, null);
+        return of(
+                id,
+                found,
+                now,
+                PREVIEW_LENGTH,
+                decodedPreview(found.message().body()),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /** Includes the excerpt and the JSON fields that the filter asks for. */
@@ -121,12 +135,18 @@ public record MessageView(
                 filter.fields().isEmpty() ? null : fields,
                 null,
                 null,
+                null,
                 null);
     }
 
     /** @param now the time on the account's clock */
     static MessageView complete(
-            String id, FoundMessage found, long now, boolean withBody, @Nullable List<EventView> history) {
+            String id,
+            FoundMessage found,
+            long now,
+            boolean withBody,
+            @Nullable List<EventView> history,
+            @Nullable DeadLetterCause cause) {
         Message message = found.message();
         return of(
                 id,
@@ -138,7 +158,8 @@ public record MessageView(
                 null,
                 attributes(message),
                 systemAttributes(message),
-                withoutMessage(history));
+                withoutMessage(history),
+                cause);
     }
 
     /** The complete message without its decoded body and history, for an export file. */
@@ -154,6 +175,7 @@ public record MessageView(
                 null,
                 attributes(message),
                 systemAttributes(message),
+                null,
                 null);
     }
 
@@ -211,7 +233,8 @@ public record MessageView(
                 null,
                 null,
                 null,
-                withoutMessage(history));
+                withoutMessage(history),
+                null);
     }
 
     private static @Nullable List<EventView> withoutMessage(@Nullable List<EventView> history) {
@@ -230,7 +253,8 @@ public record MessageView(
             @Nullable Map<String, String> fields,
             @Nullable List<AttributeView> attributes,
             @Nullable Map<String, String> systemAttributes,
-            @Nullable List<EventView> history) {
+            @Nullable List<EventView> history,
+            @Nullable DeadLetterCause cause) {
         Message message = found.message();
         String text = text(message.body(), message.body().length < found.size());
         String body = text == null ? Base64.getEncoder().encodeToString(message.body()) : text;
@@ -255,7 +279,8 @@ public record MessageView(
                 message.deadLetterSource(),
                 attributes,
                 systemAttributes,
-                history);
+                history,
+                cause);
     }
 
     /** The message group, which messages of standard queues can have too; null if there is none. */

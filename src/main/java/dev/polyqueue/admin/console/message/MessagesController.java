@@ -30,7 +30,8 @@ class MessagesController {
     /**
      * Lists or searches messages without receiving them. You can also select messages by a field in a JSON body, such
      * as {@code body.customer.id=42}, or by a message attribute, such as {@code attribute.color=red} or
-     * {@code withoutAttribute=color}. {@code withoutSource=true} selects messages that were never dead-lettered. Text
+     * {@code withoutAttribute=color}. {@code withoutSource=true} selects messages that were never dead-lettered, and
+     * {@code cause=lateDelete} selects dead letters by the kind of their cause, or with {@code none} all others. Text
      * and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery
      * envelopes. {@code field=customer.id,total} returns the values of up to 10 fields.
      *

@@ -25,6 +25,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.redrive.MoveTask;
 import dev.polyqueue.engine.redrive.MoveTaskService;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.topic.TopicService;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.metrics.MessageEventCounter.Event;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
@@ -49,6 +50,7 @@ class ConsoleQueueService {
     private final QueueCountCache counts;
     private final DeliveryCounter deliveries;
     private final QueueService queues;
+    private final TopicService topics;
     private final MessageService messages;
     private final MoveTaskService redrives;
     private final BulkTaskService tasks;
@@ -62,6 +64,7 @@ class ConsoleQueueService {
             QueueCountCache counts,
             DeliveryCounter deliveries,
             QueueService queues,
+            TopicService topics,
             MessageService messages,
             MoveTaskService redrives,
             BulkTaskService tasks,
@@ -73,6 +76,7 @@ class ConsoleQueueService {
         this.counts = counts;
         this.deliveries = deliveries;
         this.queues = queues;
+        this.topics = topics;
         this.messages = messages;
         this.redrives = redrives;
         this.tasks = tasks;
@@ -140,6 +144,7 @@ class ConsoleQueueService {
                 clocks.now(queue.account()),
                 groups,
                 mappings,
+                topics.isDeadLetterQueue(queue.key()),
                 latestTasks,
                 redrive);
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param now the time on the account's clock
  * @param attributes the attributes that clients see, under the names that the API uses
  * @param mappings the event source mappings that invoke Lambda functions with its messages
+ * @param subscriptionDeadLetters whether a subscription uses it as its dead-letter queue
  * @param messageFields the message fields that the queue supports besides the body and attributes
  * @param attributeTypes the types of message attributes; empty if attributes are untyped
  * @param tasks the latest bulk tasks, newest first
@@ -41,6 +42,7 @@ record QueueDetails(
         Map<String, String> tags,
         List<ConsumerGroupView> groups,
         List<MappingView> mappings,
+        boolean subscriptionDeadLetters,
         Set<Field> messageFields,
         List<String> attributeTypes,
         List<TaskView> tasks,
@@ -53,6 +55,7 @@ record QueueDetails(
             long now,
             List<ConsumerGroupView> groups,
             List<MappingView> mappings,
+            boolean subscriptionDeadLetters,
             List<TaskView> tasks,
             @Nullable MoveTask redrive) {
         var settings = queue.settings();
@@ -72,6 +75,7 @@ record QueueDetails(
                 queue.definition().tags(),
                 groups,
                 mappings,
+                subscriptionDeadLetters,
                 api.messageFields(queue),
                 api.attributeTypes(),
                 tasks,

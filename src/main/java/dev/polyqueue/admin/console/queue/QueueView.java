@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param dropped how many of those reached no consumer group and were lost
  * @param received how many were received since then; every receive counts
  * @param deleted how many were deleted since then
+ * @param deletedLate how many deletes since then provably came after the visibility timeout, whether or not they were
+ *     accepted
  * @param secondsSincePoll how long ago a client or a trigger last asked this server for its messages; 0 while a long
  *     poll is waiting, and absent if none has asked since the server started
  * @param consumerGroupCount how many consumer groups the queue has. Each group has its own copy of a message, and the
@@ -52,6 +54,7 @@ public record QueueView(
         long dropped,
         long received,
         long deleted,
+        long deletedLate,
         @Nullable Long secondsSincePoll,
         int consumerGroupCount,
         LastHour.@Nullable Minutes lastHour) {
@@ -78,6 +81,7 @@ public record QueueView(
                 counts.events(Event.DROPPED, queue.id()),
                 counts.events(Event.RECEIVED, queue.id()),
                 counts.events(Event.DELETED, queue.id()),
+                counts.events(Event.DELETED_LATE, queue.id()),
                 counts.secondsSincePoll(queue),
                 queue.consumerGroups().size(),
                 counts.lastHour(queue.id()));

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.console.send;
 
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
+import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
 import dev.polyqueue.admin.console.message.MessageKeys;
 import dev.polyqueue.admin.console.message.MessageView;
 import dev.polyqueue.api.ApiRegistry;
@@ -32,11 +33,14 @@ class MessageExportService {
     private final MessageSearchService search;
     private final ClockRegistry clocks;
     private final ApiRegistry apis;
+    private final DeadLetterCauseFinder causes;
 
-    MessageExportService(MessageSearchService search, ClockRegistry clocks, ApiRegistry apis) {
+    MessageExportService(
+            MessageSearchService search, ClockRegistry clocks, ApiRegistry apis, DeadLetterCauseFinder causes) {
         this.search = search;
         this.clocks = clocks;
         this.apis = apis;
+        this.causes = causes;
     }
 
     /**
@@ -50,7 +54,7 @@ class MessageExportService {
         Map<String, String> criteria = new HashMap<>(parameters);
         criteria.remove("messages");
         ConsoleMessageFilter filter =
-                ConsoleMessageFilter.of(criteria, apis.of(queue)).withOrder(SearchOrder.AT_LEAST_ONCE, true);
+                causes.filter(criteria, queue, consumerGroup).withOrder(SearchOrder.AT_LEAST_ONCE, true);
         MessageExport.Source source = keys == null
                 ? after -> search.next(queue, consumerGroup, filter.criteria(), after, MAX_PER_STEP)
                 : selected(queue, consumerGroup, keys);

@@ -33,8 +33,15 @@ record TailFilter(
     private static final String FIELD = "body.";
     private static final String ATTRIBUTE = "attribute.";
     private static final Set<String> OTHER_PARAMETERS = Set.of("account", "after", "before", "order", "limit", "field");
-    private static final Set<String> PROBLEMS =
-            Set.of("dropped", "deadLettered", "expired", "invokeFailed", "pushFailed", "pushAbandoned");
+    private static final Set<String> PROBLEMS = Set.of(
+            "dropped",
+            "deadLettered",
+            "expired",
+            "lateDelete",
+            "lateExtension",
+            "invokeFailed",
+            "pushFailed",
+            "pushAbandoned");
     /** Events after which a message cannot be listed where it was. Published messages can never be listed. */
     private static final Set<String> DEPARTURES =
             Set.of("deleted", "deadLettered", "redriven", "expired", "purged", "dropped", "published");

@@ -3,8 +3,8 @@ package dev.polyqueue.admin.console.task;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.console.message.ConsoleMessageFilter;
+import dev.polyqueue.admin.console.message.DeadLetterCauseFinder;
 import dev.polyqueue.admin.console.message.MessageKeys;
-import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.bulk.BulkResult;
 import dev.polyqueue.engine.bulk.BulkTask;
 import dev.polyqueue.engine.bulk.BulkTaskService;
@@ -29,19 +29,19 @@ class ConsoleTaskService {
     private final BulkTaskService tasks;
     private final TaskMessageSelector selector;
     private final ClockRegistry clocks;
-    private final ApiRegistry apis;
+    private final DeadLetterCauseFinder causes;
 
     ConsoleTaskService(
             QueueCatalog catalog,
             BulkTaskService tasks,
             TaskMessageSelector selector,
             ClockRegistry clocks,
-            ApiRegistry apis) {
+            DeadLetterCauseFinder causes) {
         this.catalog = catalog;
         this.tasks = tasks;
         this.selector = selector;
         this.clocks = clocks;
-        this.apis = apis;
+        this.causes = causes;
     }
 
     BulkResult apply(QueueReference reference, @Nullable String group, ActionRequest request) {
@@ -58,8 +58,8 @@ class ConsoleTaskService {
     TaskView create(
             QueueReference reference, Map<String, String> parameters, @Nullable String group, TaskRequest request) {
         Queue queue = catalog.findToChange(reference);
-        ConsoleMessageFilter filter = ConsoleMessageFilter.of(parameters, apis.of(queue));
         ConsumerGroup chosen = QueueCatalog.consumerGroup(queue, group);
+        ConsoleMessageFilter filter = causes.filter(parameters, queue, chosen);
         BulkTask task = tasks.create(queue, chosen, request.action().toBulkAction(), request.perSecond());
         selector.begin(task, queue, chosen, filter, !Boolean.FALSE.equals(request.start()));
         return view(task);

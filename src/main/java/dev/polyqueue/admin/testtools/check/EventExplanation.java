@@ -200,7 +200,7 @@ final class EventExplanation {
             case SKIPPED, DEDUPLICATED -> 2;
             case SENT, PUBLISHED -> 3;
             case PUSHED -> 4;
-            case DELETED -> copy.receives() > 1 ? 1 : 4;
+            case DELETED -> copy.receives() > 1 || copy.late() != null ? 1 : 4;
             default -> 1;
         };
     }

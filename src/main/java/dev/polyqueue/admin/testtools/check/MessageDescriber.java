@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -112,10 +113,12 @@ final class MessageDescriber {
                 + reason(event);
     }
 
-    /** A sentence with a leading space, or nothing if no function has failed on the message. */
+    /** A sentence with a leading space, or nothing if no consumer was late and no function has failed. */
     static String failure(MessageCopy copy) {
         MessageEvent failure = copy.failure();
-        return failure == null ? "" : " Its last failed invocation: " + failure.detail();
+        MessageEvent late = copy.late();
+        return (late == null ? "" : " " + StringUtils.capitalize(late.detail()) + ".")
+                + (failure == null ? "" : " Its last failed invocation: " + failure.detail());
     }
 
     /** A consumer that does not expect an envelope finds none of its fields, and often fails far from the cause. */
@@ -153,7 +156,8 @@ final class MessageDescriber {
                 copy.receives(),
                 isHidden(copy),
                 batchingWindow(copy),
-                failure(copy));
+                Optional.ofNullable(copy.late()).map(MessageEvent::type),
+                Optional.ofNullable(copy.failure()).map(MessageEvent::detail));
     }
 
     /** Names the event's message, as in "Message 7 {"id": "42"}". */
@@ -224,6 +228,9 @@ final class MessageDescriber {
         String receivedAnd = copy.receives() == 0 ? "was " : received + " and ";
         String remaining = " for another " + FailureTexts.duration(Duration.ofMillis(last.visibleAt() - now(copy)));
         String reason = reason(last);
+        String notDeleted = copy.late() != null && copy.late().type() == EventType.LATE_DELETE
+                ? "not deleted in time"
+                : "never deleted";
         return switch (last.type()) {
             case DEDUPLICATED ->
                 "was discarded by " + where + " because it has the same deduplication ID as an earlier message";
@@ -234,13 +241,15 @@ final class MessageDescriber {
             case RECEIVED, EXTENDED ->
                 copy.receives() == 0 && isHidden(copy)
                         ? "is hidden in " + where + remaining
-                        : receivedAnd + "never deleted; it is "
+                        : receivedAnd + notDeleted + "; it is "
                                 + (isHidden(copy) ? "in flight in " + where + remaining : "visible again in " + where);
             case RELEASED -> receivedAnd + "released instead of deleted; it is visible again in " + where + reason;
             case INVOKE_FAILED -> "was not processed in " + where;
+            case LATE_DELETE, LATE_EXTENSION -> "was not processed in time in " + where;
             case DROPPED -> wentNowhere(last);
             case DEAD_LETTERED ->
-                (copy.receives() == 0 ? "was" : received + ", never deleted, and") + " dead-lettered from " + where;
+                (copy.receives() == 0 ? "was" : received + ", " + notDeleted + ", and") + " dead-lettered from "
+                        + where;
             case REDRIVEN -> "was moved out of " + where + " by a redrive";
             case DELETED -> receivedAnd + "deleted from " + where;
             case EXPIRED -> "expired in " + where;

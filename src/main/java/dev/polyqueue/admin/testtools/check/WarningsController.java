@@ -21,11 +21,17 @@ class WarningsController {
     private final AccountWarningLog warnings;
     private final UnmatchedMessageFinder unmatchedFinder;
     private final IdleWarningTracker idle;
+    private final LateConsumerFinder lateFinder;
 
-    WarningsController(AccountWarningLog warnings, UnmatchedMessageFinder unmatchedFinder, IdleWarningTracker idle) {
+    WarningsController(
+            AccountWarningLog warnings,
+            UnmatchedMessageFinder unmatchedFinder,
+            IdleWarningTracker idle,
+            LateConsumerFinder lateFinder) {
         this.warnings = warnings;
         this.unmatchedFinder = unmatchedFinder;
         this.idle = idle;
+        this.lateFinder = lateFinder;
     }
 
     /** @param warnings one line of text per warning */
@@ -34,15 +40,19 @@ class WarningsController {
     /**
      * Lists an account's warnings. Warnings cover what has happened since the last reset, such as a delivery that AWS
      * would reject. Each is listed once. Messages that reached no consumer group, function or subscription come first,
-     * with a count and an example for up to ten queues and topics. Next come up to ten warnings about queues that a
+     * with a count and an example for up to ten queues and topics. Next come up to ten queues whose consumers
+     * outlasted the visibility timeout, and up to ten warnings about queues that a
      * test waited on to become idle, but that had no messages or had dead letters that no check looked at. Up to ten
      * other warnings follow, and a final line tells you if there are more.
      */
     @GetMapping
     WarningList listWarnings(TestAccounts accounts) {
         // Not stored, because what the test does later may change them
-        Stream<String> current = Stream.concat(
-                        unmatchedFinder.warnings(accounts.names()).stream(), idle.of(accounts.names()).stream())
+        Stream<String> current = Stream.of(
+                        unmatchedFinder.warnings(accounts.names()),
+                        lateFinder.warnings(accounts.names()),
+                        idle.of(accounts.names()))
+                .flatMap(List::stream)
                 .map(AccountWarningLog::line);
         return new WarningList(
                 Stream.concat(current, warnings.of(accounts.names()).stream()).toList());

@@ -53,6 +53,13 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
     private final Cache<Delivery, Fault> byDelivery =
             Caffeine.newBuilder().executor(Runnable::run).weakKeys().build();
 
+    /** For each account, the {@link System#nanoTime} at which the delay of its latest hit ends. */
+    private final Map<String, Long> interferesUntil = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumSize(MAX_FAULTS)
+            .<String, Long>build()
+            .asMap();
+
     /** Copied on write, so that requests need no lock. Usually empty. */
     private volatile List<Fault> all = List.of();
 
@@ -132,6 +139,16 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
         }
     }
 
+    private void interferes(Fault fault, String account) {
+        interferesUntil.merge(account, System.nanoTime() + fault.delay().toNanos(), Math::max);
+    }
+
+    /** Whether a fault has hit or delayed something in the account since a {@link System#nanoTime}. */
+    public boolean hasInterferedSince(String account, long nanoTime) {
+        Long until = interferesUntil.get(account);
+        return until != null && until - nanoTime >= 0;
+    }
+
     /** The accounts' unexpired faults, oldest first. */
     public List<Fault> active(Set<String> accounts) {
         return all.stream()
@@ -143,11 +160,13 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
     @Override
     public void reset(Set<String> accounts) {
         remove(fault -> fault.isOf(accounts));
+        interferesUntil.keySet().removeAll(accounts);
     }
 
     @Override
     public void clear() {
         remove(fault -> true);
+        interferesUntil.clear();
     }
 
     @Override
@@ -168,6 +187,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
         String account = faults.isEmpty() ? "" : call.account();
         for (Fault fault : faults) {
             if (fault.hit(call, account)) {
+                interferes(fault, account);
                 call.queueName(); // for the journal: the action may never look it up, and only this thread may
                 CompletableFuture<R> outcome = after(fault, worker, () -> run(fault, call, action));
                 if (!fault.delay().isZero() && !isReceive(call)) {
@@ -272,6 +292,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
                     return;
                 }
                 fault = added;
+                interferes(added, account);
             }
             if (added.effect().preventsAction()) {
                 call.request().interrupt(); // first, or the engine would claim messages for nobody
@@ -321,6 +342,7 @@ public final class FaultRegistry implements FaultInjector, MappingObserver, Acco
     Fault hit(Effect effect, ClaimRequest claim) {
         for (Fault fault : all) {
             if (fault.effect() == effect && fault.matches(claim.queue(), claim.consumerGroup()) && fault.hit()) {
+                interferes(fault, claim.queue().account());
                 return fault;
             }
         }

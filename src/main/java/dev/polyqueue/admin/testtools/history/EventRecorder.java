@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
 import dev.polyqueue.admin.testtools.history.LoggedEvent.LoggedMessage;
+import dev.polyqueue.admin.testtools.history.ReceiveTracker.Late;
 import dev.polyqueue.api.aws.lambda.poll.MappingObserver;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
 import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
@@ -50,6 +51,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     private final History history;
     private final ClockRegistry clocks;
+    private final ReceiveTracker receives;
 
     /** The queues used since the server started, by ID. */
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
@@ -63,9 +65,10 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
             .<Receipt, String>build()
             .asMap();
 
-    EventRecorder(History history, ClockRegistry clocks) {
+    EventRecorder(History history, ClockRegistry clocks, ReceiveTracker receives) {
         this.history = history;
         this.clocks = clocks;
+        this.receives = receives;
     }
 
     @Override
@@ -109,6 +112,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     delivery.receiveCount(),
                     client));
         }
+        receives.received(request.queue().account(), deliveries);
         add(request.queue(), events);
     }
 
@@ -117,6 +121,10 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         long now = clocks.now(queue.account());
         List<LoggedEvent> events = new ArrayList<>(results.size());
         for (int i = 0; i < results.size(); i++) {
+            Late late = receives.deleted(queue.account(), receipts.get(i), results.get(i), now);
+            if (late != null) {
+                events.add(late(EventType.LATE_DELETE, now, queue, receipts.get(i), late));
+            }
             if (results.get(i).outcome() == Settled.Outcome.DONE) {
                 String reason = dropReasons.isEmpty() ? null : dropReasons.remove(receipts.get(i));
                 events.add(
@@ -133,14 +141,36 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         long now = clocks.now(queue.account());
         List<LoggedEvent> events = new ArrayList<>(results.size());
         for (int i = 0; i < results.size(); i++) {
+            Receipt receipt = changes.get(i).receipt();
+            long timeout = changes.get(i).timeoutMillis();
+            if (timeout == 0) {
+                receives.released(receipt);
+            }
+            Late late = receives.extended(queue.account(), receipt, results.get(i), now);
+            if (late != null) {
+                events.add(late(EventType.LATE_EXTENSION, now, queue, receipt, late));
+            }
             if (results.get(i).outcome() == Settled.Outcome.DONE) {
-                long timeout = changes.get(i).timeoutMillis();
                 EventType type = timeout == 0 ? EventType.RELEASED : EventType.EXTENDED;
-                String reason = changes.get(i).takesBackReceive() ? MessageEvent.RECEIVE_TAKEN_BACK : "";
-                events.add(settled(type, now, queue, changes.get(i).receipt(), now + timeout, reason));
+                events.add(settled(type, now, queue, receipt, now + timeout, reason(changes.get(i))));
             }
         }
         add(queue, events);
+    }
+
+    private static String reason(VisibilityChange change) {
+        if (change.takesBackReceive()) {
+            return MessageEvent.RECEIVE_TAKEN_BACK;
+        }
+        boolean wasReceived = change.receipt().receiveCount() > 0;
+        return change.timeoutMillis() == 0 && !wasReceived ? MessageEvent.RELEASED_IN_CONSOLE : "";
+    }
+
+    /** Uses the message's ID even in a FIFO queue, where a dead letter loses its sequence number. */
+    private static LoggedEvent late(EventType type, long now, Queue queue, Receipt receipt, Late late) {
+        InQueue source = InQueue.of(queue, receipt.consumerGroupId());
+        return new LoggedEvent(
+                type, now, source, new LoggedMessage(late.messageId()), 0, receipt.receiveCount(), late.reason());
     }
 
     @Override
@@ -233,6 +263,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     @Override
     public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {
+        receives.purged(Set.copyOf(ids));
         logRemoval(EventType.PURGED, queue, consumerGroups, ids);
     }
 

@@ -15,6 +15,10 @@ public enum EventType {
     EXTENDED("extended"),
     /** Made visible again by a consumer. */
     RELEASED("released"),
+    /** A consumer tried to delete it after its visibility timeout, whether or not the API accepted that. */
+    LATE_DELETE("lateDelete"),
+    /** Like {@link #LATE_DELETE}, for an attempt to extend the timeout. */
+    LATE_EXTENSION("lateExtension"),
     /** The function of an event source mapping has failed, or has reported the message as failed. */
     INVOKE_FAILED("invokeFailed"),
     /** Moved to the dead-letter queue. */
@@ -61,12 +65,22 @@ public enum EventType {
         return this == DEDUPLICATED || !isOfQueue();
     }
 
+    boolean isLate() {
+        return this == LATE_DELETE || this == LATE_EXTENSION;
+    }
+
+    /** Whether it only explains what a consumer did, and leaves the message as it is. */
+    boolean isRemark() {
+        return isLate() || this == INVOKE_FAILED;
+    }
+
     /** Whether the queue or the topic no longer has the message. */
     boolean isEnd() {
         return switch (this) {
             case DROPPED, DEAD_LETTERED, REDRIVEN, DELETED, EXPIRED, PURGED, PUSHED, PUSH_ABANDONED -> true;
             case SKIPPED, CONFIRMATION_FAILED -> true;
             case SENT, DEDUPLICATED, RECEIVED, EXTENDED, RELEASED, INVOKE_FAILED, PUBLISHED, PUSH_FAILED -> false;
+            case LATE_DELETE, LATE_EXTENSION -> false;
         };
     }
 }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number its position in the sequence of all events and requests
  * @param type in a queue: {@code sent} (also for the arrival of a dead letter), {@code deduplicated}, {@code dropped},
- *     {@code received}, {@code extended}, {@code released}, {@code invokeFailed} (a Lambda function failed),
+ *     {@code received}, {@code extended}, {@code released}, {@code lateDelete} and {@code lateExtension} (a consumer
+ *     came after its visibility timeout), {@code invokeFailed} (a Lambda function failed),
  *     {@code deadLettered}, {@code redriven}, {@code deleted}, {@code expired} or {@code purged}. In a topic:
  *     {@code published}, {@code deduplicated}, {@code skipped} (one event for all subscriptions that did not select
  *     the message or are not confirmed, and one for each function without an endpoint), {@code pushed},
@@ -48,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  * @param maxReceiveCount the number of receives after which its queue moves a message to the dead-letter queue; only
  *     in {@code deadLettered}
  * @param attempt the number of this push attempt, starting at 1
- * @param reason why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (up to ten
+ * @param reason how late a consumer was, why the push or the invocation failed,
+ *     why nothing was sent, why subscriptions were skipped (up to ten
  *     of them), why a {@code dropped} message reached no consumer group or function, or why enabled groups skipped a
  *     {@code sent} message
  * @param reasons the same explanation as a list, if more than one consumer group or subscription skipped the message

@@ -1,6 +1,7 @@
 package dev.polyqueue.admin.testtools.history;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
+import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
@@ -19,8 +20,8 @@ class HistoryConfiguration {
     }
 
     @Bean
-    EventRecorder eventRecorder(History history, ClockRegistry clocks) {
-        return new EventRecorder(history, clocks);
+    EventRecorder eventRecorder(History history, ClockRegistry clocks, FaultRegistry faults) {
+        return new EventRecorder(history, clocks, new ReceiveTracker(clocks, faults::hasInterferedSince));
     }
 
     @Bean

@@ -10,31 +10,41 @@ import org.jspecify.annotations.Nullable;
  * The state of a message in one consumer group of a queue, or for one subscription of a topic.
  *
  * @param arrival the number of its first event there
- * @param last its latest event there, other than {@code invokeFailed}, which changes no state
+ * @param last its latest event there, other than those that change no state, such as {@code invokeFailed}
  * @param receives its receive count there
  * @param failure its latest {@code invokeFailed} event there, if any
+ * @param late its latest {@code lateDelete} event there, or else its latest {@code lateExtension} event, if any
+ * @param releases how often a consumer has released it there
  */
 public record MessageCopy(
         EventSource source,
         long arrival,
         MessageEvent last,
         int receives,
-        @Nullable MessageEvent failure) {
+        @Nullable MessageEvent failure,
+        @Nullable MessageEvent late,
+        int releases) {
 
     /** The state after a message's first event in a source. */
     public static MessageCopy first(EventSource source, MessageEvent event) {
-        return new MessageCopy(source, event.number(), event, 0, null).after(source, event);
+        return new MessageCopy(source, event.number(), event, 0, null, null, 0).after(source, event);
     }
 
     /** @param current the source as the event knows it */
     MessageCopy after(EventSource current, MessageEvent event) {
-        if (event.takesBackReceive()) {
-            return new MessageCopy(current, arrival, event, Math.max(0, receives - 1), failure);
+        EventType type = event.type();
+        if (type == EventType.SENT) { // an OCI dead letter that returns starts over
+            return new MessageCopy(current, arrival, event, 0, null, null, 0);
         }
-        return event.type() == EventType.INVOKE_FAILED
-                ? new MessageCopy(current, arrival, last, receives, event)
-                : new MessageCopy(
-                        current, arrival, event, receives + (event.type() == EventType.RECEIVED ? 1 : 0), failure);
+        boolean isMoreTelling = type == EventType.LATE_DELETE || late == null || late.type() == type;
+        return new MessageCopy(
+                current,
+                arrival,
+                type.isRemark() ? last : event,
+                event.takesBackReceive() ? Math.max(0, receives - 1) : receives + (type == EventType.RECEIVED ? 1 : 0),
+                type == EventType.INVOKE_FAILED ? event : failure,
+                type.isLate() && isMoreTelling ? event : late,
+                releases + (type == EventType.RELEASED && event.detail() == null ? 1 : 0));
     }
 
     /** Returns the current state of every copy of the messages that the events refer to. */

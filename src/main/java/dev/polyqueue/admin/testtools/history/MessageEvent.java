@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param time epoch milliseconds of the account's clock
  * @param visibleAt when the message becomes visible, in epoch milliseconds; 0 if not applicable
  * @param attempts the receive count, or the number of push attempts
- * @param detail the receiving client's address, the reason for a failed or skipped push, a failed invocation or a
- *     drop by a trigger's filter, or the tag of a message that {@link #isNotSelected is not selected}; otherwise null
+ * @param detail the receiving client's address, the reason for a failed or skipped push, a failed invocation, a late
+ *     consumer or a drop by a trigger's filter, or the tag of a message that {@link #isNotSelected is not selected}; otherwise null
  */
 public record MessageEvent(
         long number,
@@ -35,6 +35,19 @@ public record MessageEvent(
 
     /** The detail of a {@code released} event that {@link #takesBackReceive}. */
     static final String RECEIVE_TAKEN_BACK = "it never reached the function, so the receive does not count";
+
+    /** The detail of a {@code released} event that no consumer has caused. */
+    static final String RELEASED_IN_CONSOLE = "by a user of the console";
+
+    /** The endings of a late event's detail if the test may have caused it. */
+    static final String CLOCK_MOVED = ", and the test had moved the clock";
+
+    static final String FAULT_INJECTED = ", and the test had injected a fault";
+
+    /** Whether a consumer was late, although the test had neither moved the clock nor injected a fault meanwhile. */
+    public boolean isLateByItself() {
+        return type.isLate() && detail != null && !detail.endsWith(CLOCK_MOVED) && !detail.endsWith(FAULT_INJECTED);
+    }
 
     /** Whether a trigger has released the message unseen, which cancels its latest {@code received} event. */
     public boolean takesBackReceive() {

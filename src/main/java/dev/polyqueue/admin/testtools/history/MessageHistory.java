@@ -3,14 +3,17 @@ package dev.polyqueue.admin.testtools.history;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -32,24 +35,57 @@ public final class MessageHistory {
     }
 
     /**
-     * Returns a message's events, oldest first, including those in the queues that it was dead-lettered from. If a
-     * topic delivered it without an envelope, the first event is its publication.
+     * Returns the story of one copy of a message, oldest event first. It follows the copy through dead-letter queues
+     * and redrives, and leaves out other consumer groups' copies. If a topic delivered the message without an envelope
+     * or dead-lettered it, the story begins with its publication.
      *
-     * @param queue the queue that it is or was in
+     * @param group the consumer group or dead-letter group that it is or was in
      */
-    public List<EventView> of(Queue queue, long messageId) {
+    public List<EventView> of(Queue queue, ConsumerGroup group, long messageId) {
         List<MessageEvent> all = history.read(Set.of(queue.account()), name -> 0);
-        List<MessageEvent> events =
-                all.stream().filter(event -> event.message().id() == messageId).toList();
+        MessageLinks links = new MessageLinks(all, names);
+        List<MessageEvent> events = linked(all, links, messageId)
+                .filter(event -> !(event.source() instanceof InQueue in)
+                        || in.consumerGroups().isEmpty()
+                        || in.consumerGroups().stream()
+                                .anyMatch(each -> owner(each).equals(owner(group))))
+                .toList();
         Set<Long> arrivals = events.stream() // these only repeat the deadLettered event before them
                 .filter(event -> event.type() == EventType.DEAD_LETTERED)
                 .map(event -> event.number() + 1)
                 .collect(Collectors.toSet());
-        return Stream.concat(
-                        events.stream().limit(1).flatMap(first -> publication(first, all).stream()), events.stream())
+        MessageEvent abandoned = links.abandonedPush(messageId);
+        Stream<MessageEvent> inTopic = abandoned != null
+                ? attempts(abandoned, all)
+                : events.stream().limit(1).flatMap(first -> publication(first, all).stream());
+        return Stream.concat(inTopic, events.stream())
                 .filter(event -> !arrivals.contains(event.number()))
                 .map(event -> EventView.of(event, names))
                 .toList();
+    }
+
+    private static Stream<MessageEvent> linked(List<MessageEvent> all, MessageLinks links, long messageId) {
+        long firstId = links.firstId(messageId);
+        return all.stream().filter(event -> links.firstId(event.message().id()) == firstId);
+    }
+
+    private static String owner(ConsumerGroup group) {
+        return Objects.requireNonNullElse(group.deadLettersOf(), group.name());
+    }
+
+    /** The publication behind an abandoned push, and that subscription's attempts. */
+    private static Stream<MessageEvent> attempts(MessageEvent abandoned, List<MessageEvent> all) {
+        return all.stream()
+                .filter(event -> event.message().id() == abandoned.message().id())
+                .filter(event -> event.type() == EventType.PUBLISHED
+                        || event.source().identity().equals(abandoned.source().identity()));
+    }
+
+    /** Reads the history once, and returns why each message was dead-lettered into a consumer group, by its ID. */
+    public LongFunction<Optional<DeadLetterCause>> causes(Queue queue, ConsumerGroup group) {
+        MessageLinks links = new MessageLinks(history.read(Set.of(queue.account()), name -> 0), names);
+        InQueue place = new InQueue(queue, group);
+        return id -> Optional.ofNullable(links.departure(place, id)).map(DeadLetterCause::of);
     }
 
     /**
@@ -134,13 +170,17 @@ public final class MessageHistory {
     }
 
     /**
-     * Returns a message's latest events, oldest first.
+     * Returns a message's latest events, oldest first, including those under the IDs that it had before or got later.
      *
      * @param messageId the ID as its API shows it
      */
     public List<EventView> of(String account, String messageId, int limit) {
-        List<MessageEvent> events = history.read(Set.of(account), name -> 0).stream()
+        List<MessageEvent> all = history.read(Set.of(account), name -> 0);
+        List<MessageEvent> events = all.stream()
                 .filter(event -> messageId.equals(names.messageId(event)))
+                .limit(1)
+                .flatMap(event -> linked(
+                        all, new MessageLinks(all, names), event.message().id()))
                 .toList();
         return events.stream()
                 .skip(Math.max(0, events.size() - limit))

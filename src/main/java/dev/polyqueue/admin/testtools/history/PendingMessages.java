@@ -28,7 +28,7 @@ final class PendingMessages {
     void update(MessageEvent event) {
         if (!(event.source() instanceof InQueue in)
                 || event.type() == EventType.DEDUPLICATED
-                || event.type() == EventType.INVOKE_FAILED) {
+                || event.type().isRemark()) {
             return;
         }
         TracedMessage message = event.message();

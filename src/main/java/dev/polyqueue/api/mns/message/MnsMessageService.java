@@ -198,7 +198,7 @@ public class MnsMessageService {
 
     public CompletableFuture<ChangeMessageVisibilityResponse> changeVisibility(
             Queue queue, String handle, Duration timeout) {
-        VisibilityChange change = new VisibilityChange(receiptProcessor.read(queue, handle), timeout.toMillis());
+        VisibilityChange change = new VisibilityChange(receiptProcessor.read(handle), timeout.toMillis());
         return receiptProcessor.changeVisibility(queue, List.of(change)).thenApply(settled -> {
             Receipt receipt = settled.get(0).receipt();
             if (receipt == null) {
@@ -210,7 +210,7 @@ public class MnsMessageService {
 
     public CompletableFuture<Void> delete(Queue queue, String handle) {
         return receiptProcessor
-                .delete(queue, List.of(receiptProcessor.read(queue, handle)))
+                .delete(queue, List.of(receiptProcessor.read(handle)))
                 .thenAccept(settled -> {
                     if (settled.get(0).outcome() != Outcome.DONE) {
                         throw MnsErrors.noMessage();
@@ -227,7 +227,7 @@ public class MnsMessageService {
             if (!seen.add(handle)) {
                 throw MnsErrors.noMessage();
             }
-            return receiptProcessor.read(queue, handle);
+            return receiptProcessor.read(handle);
         });
         return receiptProcessor.delete(queue, BatchEntry.accepted(entries)).thenApply(settled -> {
             Iterator<Settled> next = settled.iterator();

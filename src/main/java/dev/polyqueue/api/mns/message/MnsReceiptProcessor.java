@@ -12,10 +12,11 @@ import dev.polyqueue.engine.message.VisibilityChange;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -50,11 +51,11 @@ class MnsReceiptProcessor {
     }
 
     /**
-     * Reads a receipt handle. It expires when the visibility timeout that it was issued for ends.
+     * Reads a receipt handle. It may have expired, which the engine finds out and reports.
      *
-     * @throws MnsException if the handle is malformed, expired or not from this server
+     * @throws MnsException if the handle is malformed or not from this server
      */
-    Receipt read(Queue queue, String handle) {
+    Receipt read(String handle) {
         Matcher form = FORM.matcher(handle);
         if (!form.matches()) {
             throw MnsErrors.receiptHandle();
@@ -62,43 +63,55 @@ class MnsReceiptProcessor {
         return handleCodec
                 .decode(form.group(1))
                 .filter(receipt -> handle.startsWith(Ids.ofMessage(receipt.id())))
-                .filter(receipt -> receipt.visibleAt() > clocks.now(queue.account()))
                 .orElseThrow(MnsErrors::noMessage);
     }
 
     CompletableFuture<List<Settled>> delete(Queue queue, List<Receipt> receipts) {
-        return settle(receipts, (items, rule) -> messages.delete(queue, items, rule));
+        return settle(queue, receipts, receipt -> receipt, (items, rule) -> messages.delete(queue, items, rule));
     }
 
     CompletableFuture<List<Settled>> changeVisibility(Queue queue, List<VisibilityChange> changes) {
-        return settle(changes, (items, rule) -> messages.changeVisibility(queue, items, rule));
+        return settle(
+                queue,
+                changes,
+                VisibilityChange::receipt,
+                (items, rule) -> messages.changeVisibility(queue, items, rule));
     }
 
     /**
-     * Applies an operation by receipt. Unless handles are strict, a message's earlier receipts remain valid until they
+     * Applies an operation by receipt. A receipt expires when the visibility timeout that it was issued for ends.
+     * Unless handles are strict, a message's earlier receipts remain valid until they
      * expire or it is received again (contract section 3.10). They are accepted only in a second pass, so that only one
      * of several requests with the same receipt succeeds.
      */
     private <T> CompletableFuture<List<Settled>> settle(
-            List<T> items, BiFunction<List<T>, ReceiptRule, CompletableFuture<List<Settled>>> operation) {
+            Queue queue,
+            List<T> items,
+            Function<T, Receipt> receipt,
+            BiFunction<List<T>, ReceiptRule, CompletableFuture<List<Settled>>> operation) {
+        long now = clocks.now(queue.account());
         CompletableFuture<List<Settled>> first = operation.apply(items, ReceiptRule.ONCE);
         if (strict) {
             return first;
         }
         return first.thenCompose(settled -> {
-            List<T> failed = IntStream.range(0, settled.size())
+            List<Integer> failed = IntStream.range(0, settled.size())
                     .filter(i -> settled.get(i).outcome() != Outcome.DONE)
-                    .mapToObj(items::get)
+                    .filter(i -> receipt.apply(items.get(i)).visibleAt() > now)
+                    .boxed()
                     .toList();
             if (failed.isEmpty()) {
                 return first;
             }
-            return operation.apply(failed, ReceiptRule.LATEST).thenApply(again -> {
-                Iterator<Settled> next = again.iterator();
-                return settled.stream()
-                        .map(result -> result.outcome() == Outcome.DONE ? result : next.next())
-                        .toList();
-            });
+            return operation
+                    .apply(failed.stream().map(items::get).toList(), ReceiptRule.LATEST)
+                    .thenApply(again -> {
+                        List<Settled> results = new ArrayList<>(settled);
+                        for (int i = 0; i < failed.size(); i++) {
+                            results.set(failed.get(i), again.get(i));
+                        }
+                        return results;
+                    });
         });
     }
 }

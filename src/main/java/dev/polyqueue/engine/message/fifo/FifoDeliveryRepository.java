@@ -157,11 +157,15 @@ public class FifoDeliveryRepository {
             """;
 
     private static final String EXISTING = MessageSql.expand("""
-            SELECT message.queue_id, message.consumer_group_id, message.message_group, message.sequence
+            SELECT message.queue_id, message.consumer_group_id, message.message_group, message.sequence,
+                   message.visible_at, message.receive_count
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :messageGroup::text[], :sequence::int8[])
                  AS key(queue_id, consumer_group_id, message_group, sequence)
             JOIN fifo_delivery AS message ON ${fifoMessageIsAt(key)}
             """);
+
+    /** @param visibleAt epoch milliseconds */
+    record Visibility(long visibleAt, int receiveCount) {}
 
     /** The message that was accepted with a deduplication ID. */
     record Original(long id, long sequence) {}
@@ -382,11 +386,12 @@ public class FifoDeliveryRepository {
     }
 
     /** Finds the messages that exist, in flight or not. */
-    Set<FifoKey> existing(List<FifoKey> keys) {
-        Set<FifoKey> existing = new HashSet<>();
+    Map<FifoKey, Visibility> existing(List<FifoKey> keys) {
+        Map<FifoKey, Visibility> existing = new HashMap<>();
         for (QueuePartition<FifoKey> part : distribution.split(keys, FifoKey::queueId)) {
-            existing.addAll(
-                    withKeys(EXISTING, part).query((row, n) -> readKey(row)).list());
+            withKeys(EXISTING, part).query(row -> {
+                existing.put(readKey(row), new Visibility(row.getLong("visible_at"), row.getInt("receive_count")));
+            });
         }
         return existing;
     }

@@ -11,6 +11,7 @@ import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.deadletter.DeadLetterSink;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Original;
 import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Received;
+import dev.polyqueue.engine.message.fifo.FifoDeliveryRepository.Visibility;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
 import dev.polyqueue.engine.message.store.Settlement;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Sends, settles and claims the messages of FIFO queues. Results are in the order of the arguments. */
@@ -146,11 +148,16 @@ public class FifoMessageProcessor {
                 missed.add(received.key());
             }
         }
-        Set<FifoKey> existing = deliveries.existing(missed);
+        Map<FifoKey, Visibility> existing = deliveries.existing(missed);
         return settlements.stream()
-                .map(each -> done.getOrDefault(
-                        each, existing.contains(FifoKey.of(each.receipt())) ? Settled.STALE : Settled.GONE))
+                .map(each -> done.getOrDefault(each, refused(each, existing.get(FifoKey.of(each.receipt())))))
                 .toList();
+    }
+
+    private static Settled refused(Settlement settlement, @Nullable Visibility row) {
+        return row == null
+                ? Settled.GONE
+                : Settled.STALE.withLate(settlement.isLate(row.visibleAt(), row.receiveCount()));
     }
 
     private static boolean isOnce(Settlement settlement) {

@@ -197,13 +197,22 @@ public class DeliveryRepository {
             RETURNING delivery.queue_id, delivery.consumer_group_id, delivery.bucket, delivery.visible_at, delivery.id
             """);
 
-    /** Reads the positions that {@link #RECORD_MOVED} has stored. */
-    private static final String FIND_MOVED = MessageSql.expand("""
-            SELECT moved.queue_id, moved.consumer_group_id, moved.bucket, moved.visible_at, moved.id
-            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :id::int8[])
-                 AS wanted(queue_id, consumer_group_id, id)
-            JOIN moved_delivery AS moved USING (queue_id, consumer_group_id, id)
-            WHERE ${inPartition(moved.queue_id)}
+    /** Finds deliveries at the positions that {@link #RECORD_MOVED} has stored, or else at the given ones. */
+    private static final String LOCATE = MessageSql.expand("""
+            SELECT found.*
+            FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :bucket::int4[], :visibleAt::int8[], :id::int8[])
+                 AS wanted(queue_id, consumer_group_id, bucket, visible_at, id)
+            LEFT JOIN LATERAL (
+              SELECT bucket, visible_at FROM moved_delivery
+              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
+                AND consumer_group_id = wanted.consumer_group_id AND id = wanted.id
+              LIMIT 1) AS moved ON true
+            CROSS JOIN LATERAL (
+              SELECT queue_id, consumer_group_id, bucket, visible_at, id, receive_count FROM delivery
+              WHERE ${inPartition(queue_id)} AND queue_id = wanted.queue_id
+                AND consumer_group_id = wanted.consumer_group_id AND bucket = coalesce(moved.bucket, wanted.bucket)
+                AND visible_at = coalesce(moved.visible_at, wanted.visible_at) AND id = wanted.id
+              LIMIT 1) AS found
             """);
 
     /**
@@ -465,16 +474,14 @@ public class DeliveryRepository {
         return hidden.stream().map(DeliveryKey::deliveryId).collect(toSet());
     }
 
-    /** Finds the current keys of deliveries that are no longer where their receipts say. */
-    List<DeliveryKey> findMoved(Collection<DeliveryId> ids) {
-        List<DeliveryKey> keys = new ArrayList<>();
-        for (QueuePartition<DeliveryId> part : distribution.split(ids, DeliveryId::queueId)) {
-            keys.addAll(part.sql(jdbc, FIND_MOVED)
-                    .param("queueIds", longs(part.rows(), DeliveryId::queueId))
-                    .param("consumerGroupId", ints(part.rows(), DeliveryId::consumerGroupId))
-                    .param("id", longs(part.rows(), DeliveryId::id))
-                    .query(DeliveryKey::read)
-                    .list());
+    /** Finds the current keys and receive counts of deliveries, which may have moved since their receipts. */
+    Map<DeliveryId, DeliveryKey> locate(List<DeliveryKey> inReceipts) {
+        Map<DeliveryId, DeliveryKey> keys = new HashMap<>();
+        for (QueuePartition<DeliveryKey> part : distribution.split(inReceipts, DeliveryKey::queueId)) {
+            withKeys(LOCATE, part).query(row -> {
+                DeliveryKey key = DeliveryKey.read(row, 0).withReceiveCount(row.getInt("receive_count"));
+                keys.put(key.deliveryId(), key);
+            });
         }
         return keys;
     }

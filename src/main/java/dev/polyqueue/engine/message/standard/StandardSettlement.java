@@ -5,12 +5,14 @@ import dev.polyqueue.engine.message.ReceiptRule;
 import dev.polyqueue.engine.message.Settled;
 import dev.polyqueue.engine.message.store.Settlement;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,6 +27,9 @@ final class StandardSettlement {
     private final List<Settlement> settlements;
     private final Map<Settlement, Settled> results = new IdentityHashMap<>();
 
+    /** What {@link #locate} has found for the settlements that were not done at the position in their receipts. */
+    private final Map<Settlement, Optional<DeliveryKey>> located = new IdentityHashMap<>();
+
     StandardSettlement(DeliveryRepository deliveries, List<Settlement> settlements) {
         this.deliveries = deliveries;
         this.settlements = settlements;
@@ -33,16 +38,36 @@ final class StandardSettlement {
     List<Settled> run() {
         settle(settlements.stream().filter(each -> !each.deletes()).toList());
         settle(settlements.stream().filter(Settlement::deletes).toList());
-        return settlements.stream()
-                .map(each -> results.getOrDefault(each, Settled.GONE))
-                .toList();
+        return settlements.stream().map(this::result).toList();
+    }
+
+    private Settled result(Settlement settlement) {
+        Settled result = results.getOrDefault(settlement, Settled.GONE);
+        Optional<DeliveryKey> row = located.get(settlement);
+        Receipt receipt = settlement.receipt();
+        return result.withLate(
+                row == null
+                        ? result.outcome() == Settled.Outcome.DONE
+                                && settlement.isLate(receipt.visibleAt(), receipt.receiveCount())
+                        : row.filter(key -> settlement.isLate(key.visibleAt(), key.receiveCount()))
+                                .isPresent());
+    }
+
+    /** Looks up the current key and receive count of each settlement's delivery. Runs no statement for none. */
+    private Collection<DeliveryKey> locate(Collection<Settlement> wanted) {
+        Map<DeliveryId, DeliveryKey> rows = deliveries.locate(
+                wanted.stream().map(StandardSettlement::keyInReceipt).toList());
+        wanted.forEach(each -> located.put(each, Optional.ofNullable(rows.get(DeliveryId.of(each.receipt())))));
+        return rows.values();
     }
 
     /** Settlements of the same delivery run one after another, so that each sees the result of the previous one. */
     private void settle(List<Settlement> sameKind) {
-        List<Settlement> remaining = sameKind.stream()
-                .filter(each -> !each.rule().needsInFlight() || each.receipt().visibleAt() > each.now())
-                .toList();
+        locate(sameKind.stream()
+                .filter(each -> each.deletes() && hasExpired(each))
+                .toList());
+        List<Settlement> remaining =
+                sameKind.stream().filter(each -> !hasExpired(each)).toList();
         while (!remaining.isEmpty()) {
             Map<DeliveryId, Settlement> first = new HashMap<>();
             List<Settlement> later = new ArrayList<>();
@@ -54,6 +79,10 @@ final class StandardSettlement {
             settleDistinct(first);
             remaining = later;
         }
+    }
+
+    private static boolean hasExpired(Settlement settlement) {
+        return settlement.rule().needsInFlight() && settlement.receipt().visibleAt() <= settlement.now();
     }
 
     /** Settles distinct deliveries. Follows those that others keep moving, until each is settled or gone. */
@@ -71,7 +100,7 @@ final class StandardSettlement {
             open.values().removeIf(each -> each.rule().needsInFlight()); // such a receipt does not follow a move
             keys = open.isEmpty()
                     ? List.of()
-                    : deliveries.findMoved(open.keySet()).stream()
+                    : locate(open.values()).stream()
                             .map(key -> key.withReceiveCount(requiredCount(settlementAt(key, open))))
                             .filter(key -> !tried.contains(key))
                             .toList();

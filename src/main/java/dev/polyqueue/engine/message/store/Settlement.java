@@ -33,4 +33,20 @@ public record Settlement(
         }
         return until == receipt.visibleAt() && rule.needsInFlight() ? until + 1 : until;
     }
+
+    /**
+     * Whether a message's row proves that the consumer has outlasted its visibility timeout: the time in the receipt has
+     * passed, and the message has been received again or is visible. A row that became visible before that time was
+     * probably released.
+     *
+     * @param visibleAt the row's value before this settlement
+     */
+    public boolean isLate(long visibleAt, int receiveCount) {
+        boolean hadTimeout = receipt.receiveCount() > 0 && receipt.visibleAt() > receipt.receivedAt();
+        return hadTimeout
+                && receipt.visibleAt() <= now
+                && (receiveCount == receipt.receiveCount()
+                        ? receipt.visibleAt() <= visibleAt && visibleAt <= now
+                        : receiveCount > receipt.receiveCount());
+    }
 }

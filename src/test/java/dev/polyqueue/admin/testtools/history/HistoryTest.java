@@ -27,7 +27,9 @@ class HistoryTest {
     private static final int MAX_BYTES = 1 << 20;
 
     private final History history = new History(MAX_BYTES);
-    private final EventRecorder recorder = new EventRecorder(history, new ClockRegistry(new SteadyClock()));
+    private final ClockRegistry clocks = new ClockRegistry(new SteadyClock());
+    private final EventRecorder recorder =
+            new EventRecorder(history, clocks, new ReceiveTracker(clocks, (name, since) -> false));
     private final Queue queue = PlainQueue.of(1, "orders");
     private final Set<String> account = Set.of(queue.account());
 
@@ -54,6 +56,13 @@ class HistoryTest {
 
         assertThat(history.isIncomplete(queue.account(), 0)).isTrue();
         assertThat(history.isIncomplete(queue.account(), history.lastNumber())).isFalse();
+    }
+
+    @Test
+    void aDeadLettersCauseIsNotGuessedIfItsReceivesAreMissing() {
+        recorder.deadLettered(queue, queue.primary(), queue, queue.primary(), List.of(1L), List.of(1L));
+
+        assertThat(DeadLetterCause.of(allEvents().get(0))).isEqualTo(DeadLetterCause.NOT_RECORDED);
     }
 
     @Test

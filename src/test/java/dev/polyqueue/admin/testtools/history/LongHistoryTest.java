@@ -24,7 +24,9 @@ class LongHistoryTest {
     private static final int SENDS = 10;
 
     private final History history = new History(64 << 20);
-    private final EventRecorder recorder = new EventRecorder(history, new ClockRegistry(new SteadyClock()));
+    private final ClockRegistry clocks = new ClockRegistry(new SteadyClock());
+    private final EventRecorder recorder =
+            new EventRecorder(history, clocks, new ReceiveTracker(clocks, (name, since) -> false));
     private final Queue orders = PlainQueue.of(1, "orders");
     private final Set<String> account = Set.of(orders.account());
     private long lastId;

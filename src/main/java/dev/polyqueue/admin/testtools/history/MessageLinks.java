@@ -1,0 +1,94 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
+import dev.polyqueue.admin.testtools.history.EventSource.InTopic;
+import dev.polyqueue.engine.queue.QueueKey;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Links the events before and after a message has moved to another queue, where it may have another ID. */
+final class MessageLinks {
+
+    /** How many of the latest arrivals an abandoned push is compared with. Its dead letter arrives just before it. */
+    private static final int MAX_CANDIDATES = 1_000;
+
+    /** @param place the {@link EventSource#identity} of a consumer group */
+    private record Arrival(Object place, long messageId) {
+
+        Arrival(MessageEvent sent) {
+            this(sent.source().identity(), sent.message().id());
+        }
+    }
+
+    private final Map<Long, Long> firstIds = new HashMap<>();
+    private final Map<Arrival, MessageEvent> departures = new HashMap<>();
+    private final Map<Long, MessageEvent> abandonedPushes = new HashMap<>();
+
+    /** @param events an account's events, oldest first */
+    MessageLinks(List<MessageEvent> events, SourceNameResolver names) {
+        Deque<MessageEvent> candidates = new ArrayDeque<>();
+        MessageEvent previous = null;
+        for (MessageEvent event : events) {
+            if (event.type() == EventType.SENT && previous != null && isMove(previous)) {
+                firstIds.put(event.message().id(), firstId(previous.message().id()));
+                if (previous.type() == EventType.DEAD_LETTERED) {
+                    departures.put(new Arrival(event), previous);
+                }
+            } else if (event.type() == EventType.SENT) {
+                candidates.addFirst(event);
+                if (candidates.size() > MAX_CANDIDATES) {
+                    candidates.removeLast();
+                }
+            } else if (event.type() == EventType.PUSH_ABANDONED && event.source() instanceof InTopic in) {
+                QueueKey target =
+                        in.topic().deadLetterQueueOf(in.subscriptions().get(0));
+                candidates.stream()
+                        .filter(sent -> ((InQueue) sent.source()).queue().key().equals(target))
+                        .filter(sent -> carries(sent.message().body(), event, names))
+                        .findFirst()
+                        .ifPresent(sent -> {
+                            candidates.removeIf(each -> each == sent);
+                            departures.put(new Arrival(sent), event);
+                            abandonedPushes.put(sent.message().id(), event);
+                        });
+            }
+            previous = event;
+        }
+    }
+
+    /** Whether the next event is the message's arrival in another queue. */
+    private static boolean isMove(MessageEvent event) {
+        return event.type() == EventType.DEAD_LETTERED || event.type() == EventType.REDRIVEN;
+    }
+
+    /** Nothing stored links a dead letter to its push, but it is the published body, or an envelope with its ID. */
+    private static boolean carries(byte @Nullable [] body, MessageEvent push, SourceNameResolver names) {
+        String id = names.messageId(push);
+        return body != null
+                && (Arrays.equals(body, push.message().body())
+                        || id != null && new String(body, StandardCharsets.ISO_8859_1).contains(id));
+    }
+
+    /** The ID that a message had in its first queue. */
+    long firstId(long messageId) {
+        return firstIds.getOrDefault(messageId, messageId);
+    }
+
+    /** The {@code deadLettered} or {@code pushAbandoned} event that brought a message into a consumer group, or null. */
+    @Nullable
+    MessageEvent departure(InQueue place, long messageId) {
+        return departures.get(new Arrival(place.identity(), messageId));
+    }
+
+    /** The {@code pushAbandoned} event that brought a message into its first queue, or null. */
+    @Nullable
+    MessageEvent abandonedPush(long messageId) {
+        return abandonedPushes.get(firstId(messageId));
+    }
+}

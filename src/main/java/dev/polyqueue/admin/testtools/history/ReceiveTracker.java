@@ -1,0 +1,125 @@
+package dev.polyqueue.admin.testtools.history;
+
+import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.engine.message.Delivery;
+import dev.polyqueue.engine.message.Receipt;
+import dev.polyqueue.engine.message.Settled;
+import dev.polyqueue.engine.time.ClockRegistry;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows each receive until its consumer deletes or releases the message, and notices a consumer that comes too late.
+ * A receipt alone cannot show that, because it knows nothing of extensions, releases or earlier deletes.
+ */
+final class ReceiveTracker {
+
+    /** Beyond this number, the receives that were heard of longest ago are forgotten. They take up to 6 MB. */
+    private static final int MAX_RECEIVES = 32_768;
+
+    /** @param reason a sentence with both figures, without its final period */
+    record Late(long messageId, String reason) {}
+
+    /** Identifies one receive of a message. Unlike a receipt, it is unaffected by visibility changes. */
+    private record Key(int consumerGroupId, long id, long receivedAt, int receiveCount) {
+
+        Key(Receipt receipt) {
+            this(receipt.consumerGroupId(), receipt.id(), receipt.receivedAt(), receipt.receiveCount());
+        }
+    }
+
+    /**
+     * The current visibility timeout of a receive.
+     *
+     * @param until when it ends, in epoch milliseconds of the account's clock
+     * @param clock how the account's clock was set when it began
+     * @param startNanos the {@link System#nanoTime} at which it began
+     */
+    private record Timeout(long messageId, long until, boolean isChanged, Object clock, long startNanos) {}
+
+    private final ClockRegistry clocks;
+    private final BiPredicate<String, Long> faultSince;
+    private final Map<Key, Timeout> open = new LinkedHashMap<>();
+
+    /** @param faultSince whether a fault has interfered with an account since a {@link System#nanoTime} */
+    ReceiveTracker(ClockRegistry clocks, BiPredicate<String, Long> faultSince) {
+        this.clocks = clocks;
+        this.faultSince = faultSince;
+    }
+
+    synchronized void received(String account, List<Delivery> deliveries) {
+        for (Delivery delivery : deliveries) {
+            Receipt receipt = delivery.receipt();
+            if (receipt.visibleAt() > receipt.receivedAt()) {
+                start(account, receipt, delivery.message().id(), false);
+            }
+        }
+    }
+
+    private void start(String account, Receipt receipt, long messageId, boolean isChanged) {
+        open.put(
+                new Key(receipt),
+                new Timeout(messageId, receipt.visibleAt(), isChanged, clocks.setting(account), System.nanoTime()));
+        if (open.size() > MAX_RECEIVES) {
+            open.remove(open.keySet().iterator().next());
+        }
+    }
+
+    /** Ends a receive, whatever the result. Returns null unless the delete was late. */
+    synchronized @Nullable Late deleted(String account, Receipt receipt, Settled result, long now) {
+        Timeout timeout = open.remove(new Key(receipt));
+        return timeout == null ? null : late("delete it", account, receipt, timeout, result, now);
+    }
+
+    synchronized void released(Receipt receipt) {
+        open.remove(new Key(receipt));
+    }
+
+    /** Returns null unless the extension was late. */
+    synchronized @Nullable Late extended(String account, Receipt receipt, Settled result, long now) {
+        Timeout timeout = open.get(new Key(receipt));
+        if (timeout == null) {
+            return null;
+        }
+        Receipt renewed = result.receipt();
+        if (renewed != null) {
+            open.remove(new Key(receipt)); // so that it moves to the end
+            start(account, renewed, timeout.messageId, true);
+        }
+        return late("keep it hidden", account, receipt, timeout, result, now);
+    }
+
+    synchronized void purged(Set<Long> messageIds) {
+        open.values().removeIf(timeout -> messageIds.contains(timeout.messageId));
+    }
+
+    private @Nullable Late late(
+            String action, String account, Receipt receipt, Timeout timeout, Settled result, long now) {
+        // The row knows of extensions through other servers, but cannot tell a shortened timeout from a release
+        boolean rowIsInTime =
+                result.outcome() == Settled.Outcome.DONE && !result.late() && timeout.until >= receipt.visibleAt();
+        if (now < timeout.until || rowIsInTime) {
+            return null;
+        }
+        long taken = now - receipt.receivedAt();
+        long allowed = timeout.until - receipt.receivedAt();
+        boolean lookAlike = duration(taken, false).equals(duration(allowed, false)) && taken > allowed;
+        String excuse = !clocks.setting(account).equals(timeout.clock)
+                ? MessageEvent.CLOCK_MOVED
+                : faultSince.test(account, timeout.startNanos) ? MessageEvent.FAULT_INJECTED : "";
+        return new Late(
+                timeout.messageId,
+                "the consumer tried to " + action + " after " + duration(taken, lookAlike) + ", but the "
+                        + (timeout.isChanged ? "changed visibility timeout ended after " : "visibility timeout is ")
+                        + duration(allowed, lookAlike) + excuse);
+    }
+
+    private static String duration(long millis, boolean isExact) {
+        return isExact ? millis + " ms" : FailureTexts.duration(Duration.ofMillis(millis));
+    }
+}
