@@ -78,7 +78,7 @@ export async function repeatWarning(api, criteria, keys) {
   const some = `${after ? 'at least ' : ''}${messages(found)}`;
   return found > 0
     ? `A consumer has already finished ${some}, but too late. ${found === 1 ? 'It' : 'They'} may be processed again.`
-    : undefined;
+    : after && 'There are too many dead letters to check whether a consumer has already finished some.';
 }
 
 /**

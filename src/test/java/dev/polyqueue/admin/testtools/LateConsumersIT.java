@@ -157,12 +157,38 @@ class LateConsumersIT {
                                 + CLOCK);
     }
 
+    @Test
+    void aRefusedHandleDoesNotHideALateDeleteWithTheNewOne() {
+        String first = freezeSendAndReceive(Service.MNS);
+        String renewed = change(Service.MNS, first, 5);
+        delete(Service.MNS, first);
+        advance("9s");
+
+        delete(Service.MNS, renewed);
+
+        assertThat(late(Service.MNS)).hasSize(1);
+    }
+
+    @Test
+    void anMnsDuplicatesHandleExpiresToo() {
+        tools.inject("{'queue':'mns','duplicate':true}");
+        freezeSendAndReceive(Service.MNS);
+        String duplicate = receive(Service.MNS).orElseThrow();
+        advance("9s");
+
+        assertThat(catchThrowable(() -> change(Service.MNS, duplicate, 10))).isNotNull();
+        delete(Service.MNS, duplicate);
+
+        assertThat(receive(Service.MNS)).isPresent();
+    }
+
     @ParameterizedTest
     @EnumSource
     void aLateHeartbeatIsRecorded(Service service) {
         String handle = freezeSendAndReceive(service);
         advance("2020ms");
 
+        catchThrowable(() -> change(service, handle, 10));
         catchThrowable(() -> change(service, handle, 10));
 
         assertThat(late(service))
@@ -273,16 +299,18 @@ class LateConsumersIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SQS", "FIFO", "OCI"})
-    void aConsumerThatReleasesIsTheCause(Service service) {
-        change(service, freezeSendAndReceive(service), 0);
-        change(service, receive(service).orElseThrow(), 0);
+    @EnumSource
+    void aConsumerThatReleasesOrBacksOffIsTheCause(Service service) {
+        change(service, freezeSendAndReceive(service), service == Service.MNS ? 1 : 0); // its shortest timeout
+        advance("1s");
+        change(service, receive(service).orElseThrow(), 1);
+        advance("1s");
         assertThat(receive(service)).isEmpty();
 
         assertThat(deadLetter(service, "released", "first")
                         .at("/cause/explanation")
                         .asString())
-                .isEqualTo("It was received 2 times, and released 2 times.");
+                .isEqualTo("It was received 2 times, and released or made visible sooner 2 times.");
     }
 
     @Test

@@ -16,6 +16,8 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
+import dev.polyqueue.engine.message.Message;
+import dev.polyqueue.admin.testtools.history.EventType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,8 +80,11 @@ class MessageBrowseService {
         @Nullable List<EventView> events = history == null ? null : history.of(queue, chosen, position.id());
         String id = apis.messageId(queue, position.id());
         if (found.isPresent()) {
-            DeadLetterCause cause =
-                    causes.in(queue, chosen).apply(found.get().message()).orElse(null);
+            Message message = found.get().message();
+            boolean mayBeDead = message.deadLetterSource() != null
+                    || chosen.isDeadLetterGroup()
+                    || events != null && events.stream().anyMatch(event -> event.type().equals(EventType.PUSH_ABANDONED.label()));
+            DeadLetterCause cause = mayBeDead ? causes.in(queue, chosen).apply(message).orElse(null) : null;
             return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events, cause);
         }
         if (events == null || events.isEmpty()) {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -113,9 +114,11 @@ final class FaultyDeliveryStore implements DeliveryStore {
         if (!duplicates.isEmpty()) {
             receipts.forEach(duplicates::settle);
         }
+        Predicate<Receipt> isValid = validity(queue, rule);
         List<Receipt> first = duplicates.isEmpty()
                 ? List.of()
                 : receipts.stream()
+                        .filter(isValid)
                         .map(duplicates::first)
                         .filter(Objects::nonNull)
                         .toList();
@@ -125,7 +128,7 @@ final class FaultyDeliveryStore implements DeliveryStore {
         return store.delete(queue, receipts, rule, UNREPORTED)
                 .thenCombine(store.delete(queue, first, ReceiptRule.ANY, UNREPORTED), (settled, others) -> {
                     List<Settled> all = IntStream.range(0, receipts.size())
-                            .mapToObj(i -> duplicates.delete(receipts.get(i)) ? Settled.DONE : settled.get(i))
+                            .mapToObj(i -> isValid.test(receipts.get(i)) && duplicates.delete(receipts.get(i)) ? Settled.DONE : settled.get(i))
                             .toList();
                     onCommit.accept(all);
                     return all;
@@ -160,8 +163,9 @@ final class FaultyDeliveryStore implements DeliveryStore {
         changes.stream()
                 .filter(change -> change.timeoutMillis() == 0)
                 .forEach(change -> duplicates.settle(change.receipt()));
+        Predicate<Receipt> isValid = validity(queue, rule);
         List<Optional<Settled>> again = changes.stream()
-                .map(change -> Optional.ofNullable(duplicates.changeVisibility(change)))
+                .map(change -> Optional.of(change).filter(each -> isValid.test(each.receipt())).map(duplicates::changeVisibility))
                 .toList();
         List<VisibilityChange> others = IntStream.range(0, changes.size())
                 .filter(i -> again.get(i).isEmpty())
@@ -175,6 +179,12 @@ final class FaultyDeliveryStore implements DeliveryStore {
         // Reported from the store's callback, or a claim in the same commit would report a released message first.
         return store.changeVisibility(queue, others, rule, settled -> onCommit.accept(merge(again, settled)))
                 .thenApply(settled -> merge(again, settled));
+    }
+
+    /** A duplicate's receipt expires like any other. The store then refuses it. */
+    private Predicate<Receipt> validity(Queue queue, ReceiptRule rule) {
+        long now = clocks.now(queue.account());
+        return receipt -> !rule.needsInFlight() || receipt.visibleAt() > now;
     }
 
     /** Fills the gaps in the duplicates' results with the store's results, in order. */

@@ -116,6 +116,12 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
         add(request.queue(), events);
     }
 
+    /** A trigger keeps its messages hidden for as long as the function runs, so the function is never late. */
+    @Override
+    public void received(List<Delivery> deliveries) {
+        deliveries.forEach(delivery -> receives.forget(delivery.receipt()));
+    }
+
     @Override
     public void deleted(Queue queue, List<Receipt> receipts, List<Settled> results) {
         long now = clocks.now(queue.account());
@@ -144,7 +150,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
             Receipt receipt = changes.get(i).receipt();
             long timeout = changes.get(i).timeoutMillis();
             if (timeout == 0) {
-                receives.released(receipt);
+                receives.forget(receipt);
             }
             Late late = receives.extended(queue.account(), receipt, results.get(i), now);
             if (late != null) {
@@ -263,7 +269,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
 
     @Override
     public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {
-        receives.purged(Set.copyOf(ids));
+        Set<Long> purged = Set.copyOf(ids);
+        consumerGroups.forEach(group -> receives.purged(group.id(), purged));
         logRemoval(EventType.PURGED, queue, consumerGroups, ids);
     }
 
@@ -334,7 +341,7 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     abandoned(
                             push,
                             why,
-                            (why.isEmpty() ? "" : why + "; ") + "moved to the dead-letter queue "
+                            (why.isEmpty() ? "" : why + "; ") + MessageEvent.PUSH_DEAD_LETTERED
                                     + push.subscription().definition().deadLetterQueue());
             };
         }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param receives its receive count there
  * @param failure its latest {@code invokeFailed} event there, if any
  * @param late its latest {@code lateDelete} event there, or else its latest {@code lateExtension} event, if any
- * @param releases how often a consumer has released it there
+ * @param releases how often a consumer has released it there, or has shortened its visibility timeout, which is how
+ *     MNS consumers and backoffs give a message back
  */
 public record MessageCopy(
         EventSource source,
@@ -36,6 +37,9 @@ public record MessageCopy(
         if (type == EventType.SENT) { // an OCI dead letter that returns starts over
             return new MessageCopy(current, arrival, event, 0, null, null, 0);
         }
+        boolean isGivenBack = type == EventType.RELEASED
+                ? event.detail() == null
+                : type == EventType.EXTENDED && event.visibleAt() < last.visibleAt();
         boolean isMoreTelling = type == EventType.LATE_DELETE || late == null || late.type() == type;
         return new MessageCopy(
                 current,
@@ -44,7 +48,7 @@ public record MessageCopy(
                 event.takesBackReceive() ? Math.max(0, receives - 1) : receives + (type == EventType.RECEIVED ? 1 : 0),
                 type == EventType.INVOKE_FAILED ? event : failure,
                 type.isLate() && isMoreTelling ? event : late,
-                releases + (type == EventType.RELEASED && event.detail() == null ? 1 : 0));
+                releases + (isGivenBack ? 1 : 0));
     }
 
     /** Returns the current state of every copy of the messages that the events refer to. */

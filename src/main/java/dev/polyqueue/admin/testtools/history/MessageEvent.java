@@ -39,6 +39,9 @@ public record MessageEvent(
     /** The detail of a {@code released} event that no consumer has caused. */
     static final String RELEASED_IN_CONSOLE = "by a user of the console";
 
+    /** Part of the detail of a {@code pushAbandoned} event whose message has become a dead letter. */
+    static final String PUSH_DEAD_LETTERED = "moved to the dead-letter queue ";
+
     /** The endings of a late event's detail if the test may have caused it. */
     static final String CLOCK_MOVED = ", and the test had moved the clock";
 

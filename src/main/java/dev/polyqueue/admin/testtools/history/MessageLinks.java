@@ -33,6 +33,7 @@ final class MessageLinks {
     /** @param events an account's events, oldest first */
     MessageLinks(List<MessageEvent> events, SourceNameResolver names) {
         Deque<MessageEvent> candidates = new ArrayDeque<>();
+        Map<Long, Long> publishedAt = new HashMap<>();
         MessageEvent previous = null;
         for (MessageEvent event : events) {
             if (event.type() == EventType.SENT && previous != null && isMove(previous)) {
@@ -41,14 +42,18 @@ final class MessageLinks {
                     departures.put(new Arrival(event), previous);
                 }
             } else if (event.type() == EventType.SENT) {
-                candidates.addFirst(event);
+                candidates.addLast(event);
                 if (candidates.size() > MAX_CANDIDATES) {
-                    candidates.removeLast();
+                    candidates.removeFirst();
                 }
-            } else if (event.type() == EventType.PUSH_ABANDONED && event.source() instanceof InTopic in) {
+            } else if (event.type() == EventType.PUBLISHED) {
+                publishedAt.put(event.message().id(), event.number());
+            } else if (isDeadLetteredPush(event) && event.source() instanceof InTopic in) {
+                long published = publishedAt.getOrDefault(event.message().id(), 0L);
                 QueueKey target =
                         in.topic().deadLetterQueueOf(in.subscriptions().get(0));
                 candidates.stream()
+                        .filter(sent -> sent.number() > published)
                         .filter(sent -> ((InQueue) sent.source()).queue().key().equals(target))
                         .filter(sent -> carries(sent.message().body(), event, names))
                         .findFirst()
@@ -60,6 +65,10 @@ final class MessageLinks {
             }
             previous = event;
         }
+    }
+
+    private static boolean isDeadLetteredPush(MessageEvent event) {
+        return event.type() == EventType.PUSH_ABANDONED && String.valueOf(event.detail()).contains(MessageEvent.PUSH_DEAD_LETTERED);
     }
 
     /** Whether the next event is the message's arrival in another queue. */

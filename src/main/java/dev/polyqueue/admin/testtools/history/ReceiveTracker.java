@@ -39,8 +39,14 @@ final class ReceiveTracker {
      * @param until when it ends, in epoch milliseconds of the account's clock
      * @param clock how the account's clock was set when it began
      * @param startNanos the {@link System#nanoTime} at which it began
+     * @param isReported whether a late extension has been reported already
      */
-    private record Timeout(long messageId, long until, boolean isChanged, Object clock, long startNanos) {}
+    private record Timeout(long messageId, long until, boolean isChanged, Object clock, long startNanos, boolean isReported) {
+
+        Timeout reported() {
+            return new Timeout(messageId, until, isChanged, clock, startNanos, true);
+        }
+    }
 
     private final ClockRegistry clocks;
     private final BiPredicate<String, Long> faultSince;
@@ -64,19 +70,27 @@ final class ReceiveTracker {
     private void start(String account, Receipt receipt, long messageId, boolean isChanged) {
         open.put(
                 new Key(receipt),
-                new Timeout(messageId, receipt.visibleAt(), isChanged, clocks.setting(account), System.nanoTime()));
+                new Timeout(messageId, receipt.visibleAt(), isChanged, clocks.setting(account), System.nanoTime(), false));
         if (open.size() > MAX_RECEIVES) {
             open.remove(open.keySet().iterator().next());
         }
     }
 
-    /** Ends a receive, whatever the result. Returns null unless the delete was late. */
+    /** Ends a receive, even if the delete was refused. Returns null unless it was late. */
     synchronized @Nullable Late deleted(String account, Receipt receipt, Settled result, long now) {
-        Timeout timeout = open.remove(new Key(receipt));
-        return timeout == null ? null : late("delete it", account, receipt, timeout, result, now);
+        Timeout timeout = open.get(new Key(receipt));
+        if (timeout == null) {
+            return null;
+        }
+        Late late = late("delete it", account, receipt, timeout, result, now);
+        boolean mayTryNewerReceipt = result.outcome() != Settled.Outcome.DONE && receipt.visibleAt() != timeout.until;
+        if (late != null || !mayTryNewerReceipt) {
+            forget(receipt);
+        }
+        return late;
     }
 
-    synchronized void released(Receipt receipt) {
+    synchronized void forget(Receipt receipt) {
         open.remove(new Key(receipt));
     }
 
@@ -86,16 +100,19 @@ final class ReceiveTracker {
         if (timeout == null) {
             return null;
         }
+        Late late = timeout.isReported ? null : late("keep it hidden", account, receipt, timeout, result, now);
         Receipt renewed = result.receipt();
         if (renewed != null) {
             open.remove(new Key(receipt)); // so that it moves to the end
             start(account, renewed, timeout.messageId, true);
+        } else if (late != null) {
+            open.put(new Key(receipt), timeout.reported());
         }
-        return late("keep it hidden", account, receipt, timeout, result, now);
+        return late;
     }
 
-    synchronized void purged(Set<Long> messageIds) {
-        open.values().removeIf(timeout -> messageIds.contains(timeout.messageId));
+    synchronized void purged(int consumerGroupId, Set<Long> messageIds) {
+        open.keySet().removeIf(key -> key.consumerGroupId == consumerGroupId && messageIds.contains(key.id));
     }
 
     private @Nullable Late late(
