@@ -40,6 +40,12 @@ public interface ApiSection {
      */
     FileEntry write(@Nullable String account, EngineServices engine);
 
+    /**
+     * Notes what this API has attached to declared objects without being declared itself. Runs after all sections have
+     * been applied, even if no file has this one.
+     */
+    default void noteUndeclared(EngineServices engine, Reconciler reconciler) {}
+
     /** The declarations for one API in all queue files. */
     interface Declarations {
 

@@ -108,7 +108,7 @@ public final class DeclaredQueues {
         Contents declared = read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);
         String names = given.stream().map(QueueFile::name).collect(Collectors.joining(", "));
         problems.throwIfAny(QueueFiles.SETTING, names);
-        QueueFiles.apply(declared, names, engine());
+        QueueFiles.apply(apis, declared, names, engine());
         leaseFiles = contents;
     }
 

@@ -66,7 +66,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
             context.registerBean(
                     BEAN,
                     BeforeWebServer.class,
-                    () -> new BeforeWebServer(() -> apply(declared, names, queues.engine())));
+                    () -> new BeforeWebServer(() -> apply(apis, declared, names, queues.engine())));
         }
     }
 
@@ -74,7 +74,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
      * @throws dev.polyqueue.platform.settings.InvalidSettingException if the declarations conflict with what exists on
      *     the server
      */
-    static void apply(Contents contents, String files, EngineServices engine) {
+    static void apply(List<ApiSection> apis, Contents contents, String files, EngineServices engine) {
         List<Declarations> declared = contents.declarations();
         Problems problems = new Problems();
         Declarations.checkAll(declared, engine, problems);
@@ -87,6 +87,8 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
             log.info("{}", template.summary());
             template.warnings().forEach(warning -> log.warn("{}", warning));
         }
+        apis.forEach(api -> api.noteUndeclared(engine, reconciler));
+        reconciler.warnOfUndeclared();
         log.info("{}", reconciler.summary(files));
     }
 }

@@ -2,7 +2,10 @@ package dev.polyqueue.provisioning;
 
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.provisioning.ApiSection.Declared;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +28,9 @@ public final class Reconciler {
      * The keys of the objects that may be changed, namely those that this instance has created; null for all objects.
      */
     private @Nullable Set<Object> changeable;
+
+    private final Map<Object, Declared> reconciled = new LinkedHashMap<>();
+    private final List<String> undeclared = new ArrayList<>();
 
     private int created;
     private int changed;
@@ -81,6 +87,7 @@ public final class Reconciler {
             Supplier<Optional<T>> create,
             Function<T, Change<T>> change,
             Supplier<? extends RuntimeException> unavailable) {
+        reconciled.put(declared.key(), declared);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Optional<T> present = find.get();
             Optional<T> result = present.isEmpty() ? create.get() : change(declared, present.get(), change);
@@ -123,6 +130,31 @@ public final class Reconciler {
      */
     public void warnUnchangeable(Location location, Declared declared, String how) {
         warning.accept(declared.title() + " differs from its declaration: " + how + " (" + location + ")");
+    }
+
+    /** The declarations that have been applied so far, by their keys. */
+    public Map<Object, Declared> reconciled() {
+        return Collections.unmodifiableMap(reconciled);
+    }
+
+    /**
+     * Notes a dead-letter policy, filter or trigger that is in effect although no file declares it. It is kept, because
+     * resetting it could delete messages.
+     *
+     * @param what such as {@code a filter}
+     * @param removal how to remove it, in the imperative
+     */
+    public void noteUndeclared(Declared owner, String what, String removal) {
+        undeclared.add(owner.title() + " has " + what + " (" + owner.location() + "). To remove it, " + removal);
+    }
+
+    /** Logs one warning for everything that {@link #noteUndeclared} has noted. */
+    void warnOfUndeclared() {
+        if (!undeclared.isEmpty()) {
+            warning.accept("Some settings are still in effect although no loaded file declares them. An API call may"
+                    + " have set them, or an earlier version of a file. To keep one without this warning, declare it."
+                    + "\n  " + String.join("\n  ", undeclared));
+        }
     }
 
     /**

@@ -51,6 +51,7 @@ record DeclaredQueue(
         implements Declared {
 
     static final String TAGS = "tags";
+    static final String DISABLE_POLICY = "set DlqPolicy: {Enabled: false} in the file";
     private static final List<String> KEYS = Stream.of(
                     SectionReader.OWN_KEYS,
                     XmlBinder.elementNames(QueueAttributes.class),
@@ -154,6 +155,9 @@ record DeclaredQueue(
                 () -> queues.create(new QueueDraft(key, newType.kind(), definition())),
                 present -> Change.of(present.definition(), changesByKey, () -> queues.change(key, this::applyTo)),
                 MnsErrors::unavailable);
+        if (policy == null && DlqPolicy.of(queue).enabled()) {
+            reconciler.noteUndeclared(this, "a dead-letter policy", DISABLE_POLICY);
+        }
         if (type != null && type != QueueType.of(queue)) {
             reconciler.warnUnchangeable(
                     location,

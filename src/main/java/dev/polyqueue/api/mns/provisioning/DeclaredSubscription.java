@@ -174,6 +174,12 @@ record DeclaredSubscription(
                                         topic, draft.name(), before -> SectionReader.applyAll(changesByKey, before))
                                 .flatMap(this::in)),
                 MnsErrors::unavailable);
+        if (present.definition().tag() != null && !changesByKey.containsKey("FilterTag")) {
+            reconciler.noteUndeclared(this, "a filter", "set FilterTag: \"\" in the file");
+        }
+        if (present.definition().deadLetterQueue() != null && !changesByKey.containsKey(POLICY)) {
+            reconciler.noteUndeclared(this, "a dead-letter policy", DeclaredQueue.DISABLE_POLICY);
+        }
         if (!isSame(present.endpoint(), draft.endpoint())) {
             String change = present.endpoint().address() + " and cannot be changed to "
                     + draft.endpoint().address();

@@ -3,6 +3,7 @@ package dev.polyqueue.api.oci.provisioning;
 import dev.polyqueue.api.oci.OciErrors;
 import dev.polyqueue.api.oci.OciException;
 import dev.polyqueue.api.oci.Ocid;
+import dev.polyqueue.api.oci.queue.Capabilities;
 import dev.polyqueue.api.oci.queue.UpdateQueueDetails;
 import dev.polyqueue.api.oci.resource.LifecycleState;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
@@ -13,6 +14,7 @@ import dev.polyqueue.api.oci.resource.Precondition;
 import dev.polyqueue.api.oci.workrequest.OciWorkRequestService;
 import dev.polyqueue.api.oci.workrequest.OperationType;
 import dev.polyqueue.api.oci.workrequest.Work;
+import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
@@ -22,12 +24,19 @@ import dev.polyqueue.provisioning.Reconciler;
 import dev.polyqueue.provisioning.Reconciler.Change;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 /** Creates declared queues and consumer groups, and changes existing ones to match. */
 @Service
 class OciProvisioner {
+
+    private static final String INHERIT_POLICY =
+            "call UpdateConsumerGroup with deadLetterQueueDeliveryCount: -1, so that the queue's setting applies";
 
     private final QueueService queues;
     private final OciQueueDirectory directory;
@@ -72,8 +81,18 @@ class OciProvisioner {
                 existing -> change(declared, existing),
                 OciErrors::unavailable);
         warnOfUnchangeable(declared, queue, reconciler);
+        if (queue.settings().redrive() != null && declared.details().deadLetterQueueDeliveryCount() == null) {
+            reconciler.noteUndeclared(
+                    declared,
+                    "a dead-letter policy",
+                    "set deadLetterQueueDeliveryCount: 0 in the file or with UpdateQueue");
+        }
+        if (queue.supportsConsumerGroups()) {
+            comparePrimary(
+                    declared, new OciConsumerGroup(queue, queue.engineQueue().primary()), reconciler);
+        }
         for (DeclaredConsumerGroup consumerGroup : declared.consumerGroups()) {
-            reconciler.reconcile(
+            OciConsumerGroup group = reconciler.reconcile(
                     consumerGroup,
                     () -> queues.find(queue.key())
                             .flatMap(queues::findAgain) // another server may have just created it
@@ -81,7 +100,52 @@ class OciProvisioner {
                     () -> transactions.call(() -> create(consumerGroup, queue)),
                     existing -> change(consumerGroup, existing),
                     OciErrors::unavailable);
+            if (group.definition().filter() != null && consumerGroup.details().filter() == null) {
+                reconciler.noteUndeclared(
+                        consumerGroup, "a filter", "set filter: \"\" in the file or with UpdateConsumerGroup");
+            }
+            if (hasOwnPolicy(group) && consumerGroup.details().deadLetterQueueDeliveryCount() == null) {
+                reconciler.noteUndeclared(consumerGroup, "a dead-letter policy", INHERIT_POLICY);
+            }
         }
+    }
+
+    /** A count of 0 is a policy only if it turns off the queue's. */
+    private static boolean hasOwnPolicy(OciConsumerGroup group) {
+        Integer count = group.definition().maxReceiveCount();
+        return count != null && (count > 0 || group.queue().settings().redrive() != null);
+    }
+
+    /** As in UpdateQueue, a capability's settings apply to the primary consumer group only when it is added. */
+    private static void comparePrimary(DeclaredQueue declared, OciConsumerGroup primary, Reconciler reconciler) {
+        Capabilities wanted = Capabilities.of(declared.details().capabilities());
+        ConsumerGroupDefinition actual = primary.definition();
+        String name = wanted.primaryDisplayName() == null ? null : wanted.primaryName();
+        String ignored = Stream.of(
+                        difference("isPrimaryConsumerGroupEnabled", actual.enabled(), wanted.primaryEnabled()),
+                        difference("primaryConsumerGroupDisplayName", primary.displayName(), name),
+                        difference(
+                                "primaryConsumerGroupDeadLetterQueueDeliveryCount",
+                                Objects.requireNonNullElse(actual.maxReceiveCount(), "unset"),
+                                wanted.primaryDeliveryCount()))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining("; "));
+        if (!ignored.isEmpty()) {
+            reconciler.warnUnchangeable(
+                    declared.location(),
+                    declared,
+                    ignored
+                            + ". A file cannot change an existing primary group; use the console or UpdateConsumerGroup");
+        }
+        if (hasOwnPolicy(primary) && wanted.primaryDeliveryCount() == null) {
+            reconciler.noteUndeclared(declared, "a dead-letter policy on its primary group", INHERIT_POLICY);
+        }
+    }
+
+    private static Optional<String> difference(String key, Object actual, @Nullable Object wanted) {
+        return wanted == null || wanted.equals(actual)
+                ? Optional.empty()
+                : Optional.of(key + " is " + actual + ", not " + wanted);
     }
 
     /** Ignores the configured delay of work requests, because clients expect declared queues to be ready. */

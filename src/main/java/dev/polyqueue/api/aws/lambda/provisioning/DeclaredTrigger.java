@@ -45,6 +45,10 @@ record DeclaredTrigger(
 
     @Override
     public Object key() {
+        return key(queue, function);
+    }
+
+    static Object key(QueueKey queue, FunctionKey function) {
         return List.of(queue, function);
     }
 
@@ -88,13 +92,17 @@ record DeclaredTrigger(
     }
 
     void apply(FunctionService functions, Reconciler reconciler) {
-        reconciler.reconcile(
+        EventSourceMapping applied = reconciler.reconcile(
                 this,
                 () -> find(functions),
                 () -> create(functions),
                 present -> Change.of(
                         present.definition(), changesByKey, () -> functions.changeMapping(present.id(), this::applyTo)),
                 AwsError.SERVICE_UNAVAILABLE::exception);
+        if (!applied.definition().filters().isEmpty() && !changesByKey.containsKey(MemberReader.FILTER_CRITERIA)) {
+            reconciler.noteUndeclared(
+                    this, "a filter", "set FilterCriteria: {} in a YAML queue file or with UpdateEventSourceMapping");
+        }
     }
 
     private Optional<EventSourceMapping> find(FunctionService functions) {

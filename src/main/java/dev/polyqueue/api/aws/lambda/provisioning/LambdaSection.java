@@ -3,10 +3,13 @@ package dev.polyqueue.api.aws.lambda.provisioning;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.lambda.LambdaSettings;
+import dev.polyqueue.engine.account.Account;
+import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.function.FunctionService;
 import dev.polyqueue.engine.function.Functions;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Section;
@@ -17,10 +20,12 @@ import dev.polyqueue.provisioning.FileEntry;
 import dev.polyqueue.provisioning.Reconciler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -68,6 +73,36 @@ public final class LambdaSection implements ApiSection {
             }
         }
         return new LambdaDeclarations(List.copyOf(functions.values()));
+    }
+
+    /** Notes the enabled triggers that no file declares, if a file declares their queue or their function. */
+    @Override
+    public void noteUndeclared(EngineServices engine, Reconciler reconciler) {
+        Map<Object, Declared> declared = reconciler.reconciled();
+        Set<Account> owners = new LinkedHashSet<>();
+        for (Object key : declared.keySet()) {
+            if (key instanceof QueueKey queue && queue.provider() == Provider.AWS) {
+                owners.add(new Account(Provider.AWS, queue.account(), queue.region()));
+            } else if (key instanceof FunctionKey function) {
+                owners.add(new Account(Provider.AWS, function.account(), function.region()));
+            }
+        }
+        for (Account owner : owners) {
+            for (EventSourceMapping mapping :
+                    LambdaDeclarations.service(engine).listMappings(owner.id(), owner.region())) {
+                Declared end = declared.getOrDefault(mapping.queue(), declared.get(mapping.function()));
+                if (end != null
+                        && mapping.definition().enabled()
+                        && !mapping.attached()
+                        && !declared.containsKey(DeclaredTrigger.key(mapping.queue(), mapping.function()))) {
+                    reconciler.noteUndeclared(
+                            end,
+                            "a trigger from " + mapping.queue().name() + " to "
+                                    + mapping.function().name(),
+                            "call DeleteEventSourceMapping with the UUID " + mapping.id());
+                }
+            }
+        }
     }
 
     private record LambdaDeclarations(List<DeclaredFunction> functions) implements Declarations {

@@ -21,7 +21,7 @@ final class MemberReader {
     private static final String BATCH_SIZE = "BatchSize";
     private static final String WINDOW = "MaximumBatchingWindowInSeconds";
     private static final String RESPONSE_TYPES = "FunctionResponseTypes";
-    private static final String FILTER_CRITERIA = "FilterCriteria";
+    static final String FILTER_CRITERIA = "FilterCriteria";
     private static final String SCALING = "ScalingConfig";
     static final String KMS_KEY_ARN = "KMSKeyArn";
     private static final String METRICS_CONFIG = "MetricsConfig";

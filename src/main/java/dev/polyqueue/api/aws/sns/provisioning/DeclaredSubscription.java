@@ -89,7 +89,7 @@ record DeclaredSubscription(
     }
 
     void apply(TopicService topics, Reconciler reconciler) {
-        reconciler.reconcile(
+        Topic applied = reconciler.reconcile(
                 this,
                 () -> topics.find(topic)
                         .filter(present -> findConfirmed(present).isPresent()),
@@ -98,6 +98,17 @@ record DeclaredSubscription(
                         differences(present),
                         () -> topics.edit(topic, this::change).flatMap(changed -> changed)),
                 AwsError.SERVICE_UNAVAILABLE::exception);
+        findConfirmed(applied).map(SubscriptionAttributes::of).ifPresent(actual -> {
+            noteIfUndeclared(SubscriptionAttributes.FILTER_POLICY, "a filter", actual, reconciler);
+            noteIfUndeclared(SubscriptionAttributes.REDRIVE_POLICY, "a dead-letter policy", actual, reconciler);
+        });
+    }
+
+    private void noteIfUndeclared(String name, String what, SubscriptionAttributes actual, Reconciler reconciler) {
+        if (actual.stored().containsKey(name) && !attributes.containsKey(name)) {
+            reconciler.noteUndeclared(
+                    this, what, "set " + name + ": \"\" in a YAML queue file or with SetSubscriptionAttributes");
+        }
     }
 
     /** Replaces a pending or ended subscription. Returns empty if another server has just created it. */
@@ -138,7 +149,7 @@ record DeclaredSubscription(
                 .filter(existing -> SubscriptionAttributes.of(existing).status() == SubscriptionStatus.CONFIRMED);
     }
 
-    private Optional<Subscription> find(Topic present) {
+    Optional<Subscription> find(Topic present) {
         return SubscriptionRules.find(present, protocol, endpoint);
     }
 

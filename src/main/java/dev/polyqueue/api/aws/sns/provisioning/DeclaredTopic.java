@@ -3,9 +3,13 @@ package dev.polyqueue.api.aws.sns.provisioning;
 import dev.polyqueue.api.aws.error.AwsError;
 import dev.polyqueue.api.aws.error.AwsException;
 import dev.polyqueue.api.aws.sns.TopicAttributes;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionAttributes;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionProtocol;
+import dev.polyqueue.api.aws.sns.subscription.attribute.SubscriptionStatus;
 import dev.polyqueue.api.aws.sns.topic.TopicDefinitions;
 import dev.polyqueue.api.aws.sns.topic.TopicTags;
 import dev.polyqueue.api.aws.sqs.queue.QueueNames;
+import dev.polyqueue.engine.topic.Subscription;
 import dev.polyqueue.engine.topic.Topic;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
@@ -86,7 +90,7 @@ record DeclaredTopic(
     void apply(EngineServices engine, Reconciler reconciler) {
         TopicService topics = engine.topics();
         long now = engine.clocks().now(key.account());
-        reconciler.reconcile(
+        Topic applied = reconciler.reconcile(
                 this,
                 () -> topics.find(key),
                 () -> topics.create(key, definition(now)),
@@ -95,6 +99,15 @@ record DeclaredTopic(
                         () -> topics.edit(key, locked -> locked.define(applyTo(locked.topic(), now)))),
                 AwsError.SERVICE_UNAVAILABLE::exception);
         subscriptions.forEach(subscription -> subscription.apply(topics, reconciler));
+        List<Subscription> undeclared = new ArrayList<>(applied.subscriptions());
+        subscriptions.forEach(subscription -> subscription.find(applied).ifPresent(undeclared::remove));
+        for (Subscription subscription : undeclared) {
+            SubscriptionAttributes actual = SubscriptionAttributes.of(subscription);
+            if (actual.protocol() == SubscriptionProtocol.LAMBDA && actual.status() == SubscriptionStatus.CONFIRMED) {
+                reconciler.noteUndeclared(
+                        this, "a trigger for " + subscription.endpoint().address(), "call Unsubscribe");
+            }
+        }
     }
 
     /** @throws AwsException if the subscriptions of the topic do not allow the change */

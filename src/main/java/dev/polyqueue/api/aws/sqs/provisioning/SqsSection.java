@@ -115,7 +115,7 @@ public final class SqsSection implements ApiSection {
         }
 
         private static void apply(DeclaredQueue queue, QueueService queues, Reconciler reconciler) {
-            reconciler.reconcile(
+            Queue applied = reconciler.reconcile(
                     queue,
                     () -> queues.find(queue.key()),
                     () -> {
@@ -124,6 +124,13 @@ public final class SqsSection implements ApiSection {
                     },
                     present -> change(queue, present, queues),
                     AwsError.SERVICE_UNAVAILABLE::exception);
+            if (applied.settings().redrive() != null
+                    && !queue.attributes().containsKey(QueueAttribute.REDRIVE_POLICY)) {
+                reconciler.noteUndeclared(
+                        queue,
+                        "a dead-letter policy",
+                        "set RedrivePolicy: \"\" in a YAML queue file or with SetQueueAttributes");
+            }
         }
 
         /** Differences are described like {@code VisibilityTimeout 30 -> 60}. */
