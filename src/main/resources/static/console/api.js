@@ -3,6 +3,11 @@ import { logIn, sessionHeaders } from './session.js';
 /** The base URL of `openapi/console.yaml`. Built from the origin, because `fetch` refuses URLs with a password. */
 const BASE = new URL('../_polyqueue', location.origin + location.pathname).href;
 const INTERVAL = 2000;
+/** A read that takes this long counts as a lost connection, but may still succeed. */
+const OVERDUE = 10_000;
+/** Longer than the 30 seconds after which the server gives up. */
+const READ_TIMEOUT = 40_000;
+const WRITE_TIMEOUT = 300_000;
 
 /**
  * The enabled features and the logged-in user, if any. Loaded before the first render.
@@ -18,11 +23,70 @@ export async function connect() {
 /** Tells the page whether the server answers. */
 export const connection = Object.assign(new EventTarget(), { lost: false });
 
-function report(lost) {
+/** Whether the latest request failed, and how many others have failed just now or are overdue. */
+const trouble = { latest: false, others: 0 };
+
+function report() {
+  const lost = trouble.latest || trouble.others > 0;
   if (connection.lost !== lost) {
     connection.lost = lost;
     connection.dispatchEvent(new Event('change'));
   }
+}
+
+/** Counts the connection as lost until a promise settles, even if another part of the page gets its answers. */
+async function lostUntil(promise) {
+  trouble.others++;
+  report();
+  await promise.catch(() => undefined);
+  trouble.others--;
+  report();
+}
+
+function settle(hasFailed) {
+  trouble.latest = hasFailed;
+  hasFailed ? lostUntil(pause(INTERVAL * 1.5)) : report();
+}
+
+/** Resolves after some milliseconds, by default when it is time to retry. */
+export const pause = (delay = INTERVAL) => new Promise((resolve) => setTimeout(resolve, delay));
+
+/** Rejects unless the answer is ours: no content, JSON, or an error with our fields. A proxy may send anything. */
+async function fetchOurs(address, options) {
+  const response = await fetch(address, options);
+  const answer = response.status === 204 ? undefined : await response.json();
+  if (!response.ok && !(answer?.code && answer.detail && answer.status === response.status)) {
+    throw new Error(`An answer with status ${response.status} did not come from Polyqueue`);
+  }
+  return { ok: response.ok, status: response.status, answer };
+}
+
+/**
+ * Sends a request, returns its JSON, and keeps `connection` up to date.
+ *
+ * @param {string | URL} address
+ * @param {RequestInit} [options]
+ */
+export async function exchange(address, { method = 'GET', ...options } = {}) {
+  const isRead = method === 'GET';
+  const signal = AbortSignal.timeout(isRead ? READ_TIMEOUT : WRITE_TIMEOUT);
+  const pending = fetchOurs(address, { ...options, method, signal });
+  const overdue = setTimeout(() => isRead && lostUntil(pending), OVERDUE);
+  const { ok, status, answer } = await pending
+    .catch((failure) => {
+      settle(true);
+      throw new Error('The server is not responding', { cause: failure });
+    })
+    .finally(() => clearTimeout(overdue));
+  // A refresh that the server fails or turns away leaves old data on the screen too
+  settle(status === 503 || (isRead && (status >= 500 || status === 429)));
+  if (status === 401) {
+    logIn();
+  }
+  if (!ok) {
+    throw Object.assign(new Error(answer.detail), { status });
+  }
+  return answer;
 }
 
 /** The address of a request. Parameters without a value are left out. */
@@ -45,26 +109,7 @@ export async function request(method, path, parameters = {}, body = undefined) {
     body instanceof Blob
       ? { body }
       : body && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
-  let response;
-  try {
-    response = await fetch(url(path, parameters), {
-      method,
-      ...content,
-      headers: { ...content?.headers, ...sessionHeaders() },
-    });
-  } catch (failure) {
-    report(true);
-    throw new Error('The server is not responding', { cause: failure });
-  }
-  report(response.status === 503);
-  if (response.status === 401) {
-    logIn();
-  }
-  const answer = response.status === 204 ? undefined : await response.json();
-  if (!response.ok) {
-    throw Object.assign(new Error(answer.detail), { status: response.status });
-  }
-  return answer;
+  return exchange(url(path, parameters), { method, ...content, headers: { ...content?.headers, ...sessionHeaders() } });
 }
 
 /**

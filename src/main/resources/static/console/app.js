@@ -16,7 +16,7 @@ import { TailScreen } from './tail.js';
 import { TestScreen } from './testing.js';
 import { TopicScreen, TopicsScreen } from './topics.js';
 
-const { a, button, header, main, nav, p, span } = tags;
+const { a, button, div, h1, header, main, nav, p, span } = tags;
 
 const SCREENS = {
   new: NewQueueScreen,
@@ -28,8 +28,35 @@ const SCREENS = {
   test: TestScreen,
 };
 
+/**
+ * Shows a message in place of children that fail to render, until the route changes.
+ *
+ * @extends {Component<{ route?: object }, { failure?: string }>}
+ */
+class ErrorBoundary extends Component {
+  componentDidCatch(failure) {
+    reportError(failure); // keeps the stack trace in the browser's console
+    this.setState({ failure: String(failure) });
+  }
+
+  componentWillReceiveProps({ route }) {
+    route === this.props.route || this.setState({ failure: undefined });
+  }
+
+  render({ children }, { failure }) {
+    return failure
+      ? div(
+          { class: 'empty', role: 'alert' },
+          h1('This screen could not be shown'),
+          p(failure),
+          button({ type: 'button', onClick: () => location.reload() }, 'Reload'),
+        )
+      : children;
+  }
+}
+
 class App extends Component {
-  state = { route: current(), lost: false };
+  state = { route: current(), lost: connection.lost };
 
   componentDidMount() {
     addEventListener('hashchange', () => this.setState({ route: current() }));
@@ -66,7 +93,6 @@ class App extends Component {
         server.readOnly &&
           server.user?.role !== 'viewer' &&
           span({ class: 'tag', title: 'POLYQUEUE_CONSOLE=read-only' }, 'Read-only'),
-        lost && span({ class: 'lost', role: 'status' }, 'The server is not responding. Retrying…'),
         h(AccountSelector, { route }),
         button(
           { type: 'button', class: 'quiet keys', title: 'Keyboard shortcuts (?)', onClick: showShortcuts },
@@ -81,13 +107,22 @@ class App extends Component {
             button({ type: 'button', class: 'quiet', onClick: logOut }, 'Log out'),
           ),
       ),
+      lost &&
+        p(
+          { class: 'lost', role: 'status' },
+          'The server is not responding, so this page may be out of date. Retrying…',
+        ),
       main(
-        screen !== 'test' && h(ClockNotice, { key: `clock ${shownAccount}`, account: shownAccount }),
-        queue
-          ? h(QueueScreen, { key: JSON.stringify(queue), route })
-          : topic
-            ? h(TopicScreen, { key: JSON.stringify(topic), topic })
-            : h(SCREENS[screen] ?? QueuesScreen, { filters }),
+        h(
+          ErrorBoundary,
+          { route },
+          screen !== 'test' && h(ClockNotice, { key: `clock ${shownAccount}`, account: shownAccount }),
+          queue
+            ? h(QueueScreen, { key: JSON.stringify(queue), route })
+            : topic
+              ? h(TopicScreen, { key: JSON.stringify(topic), topic })
+              : h(SCREENS[screen] ?? QueuesScreen, { filters }),
+        ),
       ),
     ];
   }
@@ -96,7 +131,7 @@ class App extends Component {
 async function start() {
   try {
     await connect();
-    render(h(App, null), document.body);
+    render(h(ErrorBoundary, null, h(App, null)), document.body);
   } catch (failure) {
     render(p({ class: 'empty', role: 'status' }, `${failure.message}. Retrying…`), document.body);
     setTimeout(start, 2000);

@@ -66,7 +66,7 @@ export class PassedThrough extends Component {
         hasMore: this.state.hasMore || page.next !== undefined || all.length > SHOWN,
       });
     } catch {
-      // The page header reports a server that is not responding
+      // The banner reports a server that is not responding
       this.setState({ entries: this.state.entries ?? [] });
     }
   }

@@ -1,12 +1,18 @@
+import { exchange, pause } from './api.js';
+
 /**
  * The JSON schema of queue files, `openapi/queues.schema.json`, from which the console builds its forms. Three phrases
  * in an attribute's description affect its field: "Cannot be changed", "FIFO only" and "Stored and returned".
  */
 let schema;
 
+/** Keeps trying, because no form can be shown without the schema. */
+const load = () =>
+  exchange(new URL('queues.schema.json', location.origin + location.pathname)).catch(() => pause().then(load));
+
 /** @param definition such as `ociConsumerGroup` */
 export async function format(definition) {
-  schema ??= fetch(new URL('queues.schema.json', location.origin + location.pathname)).then((answer) => answer.json());
+  schema ??= load();
   return (await schema).$defs[definition].properties;
 }
 

@@ -1,0 +1,137 @@
+package dev.polyqueue.admin.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+
+/** The console behind a reverse proxy that answers some requests in the server's place. */
+@Slow
+class LostConnectionBrowserIT {
+
+    private static final String LOST = "The server is not responding, so this page may be out of date";
+    private static final String QUEUES = "/_polyqueue/queues";
+
+    private final TestServer server = TestServer.shared();
+    private final ConsolePages pages = new ConsolePages(server);
+    private HttpServer proxy;
+    private volatile HttpHandler handler = this::forward;
+
+    @BeforeEach
+    void startProxy() throws IOException {
+        proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        proxy.createContext("/", exchange -> handler.handle(exchange));
+        proxy.start();
+    }
+
+    @AfterEach
+    void stop() {
+        pages.close();
+        proxy.stop(0);
+    }
+
+    @Test
+    void anAnswerThatIsNotOursCountsAsALostConnection() {
+        open("");
+        pages.see(By.cssSelector("main h1"));
+        assertThat(pages.texts(".lost")).isEmpty();
+        for (HttpHandler foreign : List.of(
+                answer(502, "text/html", "<h1>Bad Gateway</h1>"),
+                answer(200, "text/html", "<h1>Log in to the network</h1>"),
+                answer(404, "application/json", "{\"message\": \"no route\"}"),
+                answer(401, "text/plain", "Unauthorized"))) {
+            intercept("/_polyqueue", foreign);
+            pages.seeText(LOST);
+            assertThat(pages.texts("body").get(0)).doesNotContain("Unexpected token");
+            handler = this::forward;
+            pages.seeNoText(LOST);
+        }
+    }
+
+    @Test
+    void aRefreshThatIsNeverAnsweredCountsAsALostConnection() throws IOException {
+        open("");
+        pages.see(By.cssSelector("main h1"));
+        Queue<HttpExchange> held = new ConcurrentLinkedQueue<>();
+        intercept(QUEUES, held::add);
+        pages.seeText(LOST);
+        pages.picture("lost-connection");
+
+        handler = this::forward;
+        for (HttpExchange exchange : held) {
+            forward(exchange);
+        }
+        pages.seeNoText(LOST);
+    }
+
+    @Test
+    void aFormAppearsOnceItsSchemaCanBeLoaded() {
+        intercept("/console/queues.schema.json", answer(504, "text/html", "<h1>Gateway Timeout</h1>"));
+        open("new");
+        pages.seeText(LOST);
+        handler = this::forward;
+        pages.field("Visibility timeout");
+    }
+
+    @Test
+    void anErrorInOneScreenShowsAMessageAndLeavesTheOthersWorking() {
+        intercept("/_polyqueue/server", answer(200, "application/json", "{\"executors\": []}"));
+        open("server");
+        pages.seeText("This screen could not be shown");
+        assertThat(pages.browser.complaints()).anyMatch(complaint -> complaint.contains("TypeError"));
+        pages.picture("failed-screen");
+
+        pages.see(By.linkText("Topics")).click();
+        pages.seeTexts("nav [aria-current]", "Topics");
+        pages.seeNoText("This screen could not be shown");
+        pages.see(By.cssSelector("main h1"));
+    }
+
+    private void open(String path) {
+        pages.browser.driver().get("http://localhost:" + proxy.getAddress().getPort() + "/console/#/" + path);
+    }
+
+    private void intercept(String prefix, HttpHandler instead) {
+        HttpHandler forward = this::forward;
+        handler = exchange ->
+                (exchange.getRequestURI().getPath().startsWith(prefix) ? instead : forward).handle(exchange);
+    }
+
+    private void forward(HttpExchange exchange) throws IOException {
+        HttpURLConnection upstream = (HttpURLConnection)
+                URI.create(server.url() + exchange.getRequestURI()).toURL().openConnection();
+        upstream.setRequestProperty("Accept", "*/*");
+        upstream.setReadTimeout(60_000);
+        int status = upstream.getResponseCode();
+        try (var body = status < 400 ? upstream.getInputStream() : upstream.getErrorStream()) {
+            answer(status, upstream.getContentType(), new String(body.readAllBytes(), UTF_8))
+                    .handle(exchange);
+        }
+    }
+
+    private static HttpHandler answer(int status, String type, String body) {
+        return exchange -> {
+            try (exchange) {
+                exchange.getResponseHeaders().set("Content-Type", type);
+                exchange.sendResponseHeaders(status, 0);
+                exchange.getResponseBody().write(body.getBytes(UTF_8));
+            }
+        };
+    }
+}
