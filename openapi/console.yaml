@@ -821,6 +821,14 @@ paths:
           type:
           - string
           - "null"
+      - name: group
+        in: query
+        description: "The only consumer group that gets the message, whatever its filter. A dead-letter group stands for its consumer group. By default, every group whose filter matches"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
           application/json:
@@ -973,7 +981,7 @@ paths:
       tags:
       - Messages
       summary: Replaces a message with a corrected one
-      description: "Stores the new message and then deletes the original, so both exist if the server stops in between. Nothing is sent if the original was received, moved or deleted since `listMessages`."
+      description: "Stores the new message and then deletes the original, so both exist if the server stops in between. Nothing is sent if the original was received, moved or deleted since `listMessages`. As in a redrive, only the original's consumer group gets the new message."
       operationId: replaceMessage
       parameters:
       - name: queue
@@ -1539,6 +1547,14 @@ paths:
       - name: region
         in: query
         description: "The queue's region. Default: any"
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - name: group
+        in: query
+        description: "The only consumer group that gets the messages, whatever its filter. A dead-letter group stands for its consumer group. By default, every group whose filter matches"
         required: false
         schema:
           type:
@@ -2935,7 +2951,7 @@ components:
           description: The ID that clients use for the group (its OCID in OCI); absent for a dead-letter group and in other APIs
         displayName:
           type: string
-          description: The name that its owner chose; absent if the API has no display names
+          description: "The name that its owner chose or, for a dead-letter group, a name such as `billing-dlq`; absent if the API has no display names"
         deadLettersOf:
           type: string
           description: The group whose dead letters it holds; absent unless it is a dead-letter group
@@ -3172,7 +3188,7 @@ components:
           type: string
         queue:
           type: string
-          description: "The queue's name; absent in topic events. An OCI dead-letter queue is named after its source queue, with the suffix `-dlq`"
+          description: "The queue's name; absent in topic events. An OCI dead-letter queue is named after its consumer group or, if there is only one, after its queue, with the suffix `-dlq`"
         queueKey:
           type: string
           description: "Identifies the queue in console requests: its name, or the last part of its OCID"
@@ -3863,6 +3879,12 @@ components:
           description: The types of message attributes; empty if attributes are untyped
           items:
             type: string
+        copyTo:
+          type: string
+          description: The queue that also gets what is sent to this one; absent if there is none
+        moveTo:
+          type: string
+          description: The queue that gets it instead; absent if there is none
         tasks:
           type: array
           description: "The latest bulk tasks, newest first"
@@ -4059,7 +4081,7 @@ components:
           description: Why it was not stored; absent if it was
         consumerGroups:
           type: array
-          description: Which groups the message went to; absent if the queue has only one group and the message went to it
+          description: "Which groups the message went to; absent if the queue has only one group and the message went to it, or if the request chose the group"
           items:
             $ref: "#/components/schemas/GroupOutcome"
         queue:
@@ -4105,7 +4127,7 @@ components:
           description: "`unknown` if the API has no such action, or rejected the request before reading it"
         queue:
           type: string
-          description: "The name in the request, whether or not the queue exists. For OCI, the display name if the queue was found, otherwise the OCID"
+          description: "The name in the request, whether or not the queue exists. For OCI, the display name if the queue was found, otherwise the OCID. A dead-letter queue has the same name as in events, such as `billing-dlq`"
         consumerGroup:
           type: string
           description: "In OCI, the display name of the consumer group that the request addresses, or its OCID if it was not found"
@@ -4277,7 +4299,7 @@ components:
           description: Why it was not stored; absent if it was
         consumerGroups:
           type: array
-          description: Which groups the message went to; absent if the queue has only one group and the message went to it
+          description: "Which groups the message went to; absent if the queue has only one group and the message went to it, or if the request chose the group"
           items:
             $ref: "#/components/schemas/GroupOutcome"
       required:

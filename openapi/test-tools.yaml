@@ -1304,7 +1304,7 @@ components:
           type: string
         queue:
           type: string
-          description: "The queue's name; absent in topic events. An OCI dead-letter queue is named after its source queue, with the suffix `-dlq`"
+          description: "The queue's name; absent in topic events. An OCI dead-letter queue is named after its consumer group or, if there is only one, after its queue, with the suffix `-dlq`"
         queueKey:
           type: string
           description: "Identifies the queue in console requests: its name, or the last part of its OCID"
@@ -1705,7 +1705,7 @@ components:
           description: "`unknown` if the API has no such action, or rejected the request before reading it"
         queue:
           type: string
-          description: "The name in the request, whether or not the queue exists. For OCI, the display name if the queue was found, otherwise the OCID"
+          description: "The name in the request, whether or not the queue exists. For OCI, the display name if the queue was found, otherwise the OCID. A dead-letter queue has the same name as in events, such as `billing-dlq`"
         consumerGroup:
           type: string
           description: "In OCI, the display name of the consumer group that the request addresses, or its OCID if it was not found"

@@ -3,6 +3,7 @@ import { Live, server } from './api.js';
 import { ask, showDialog } from './dialog.js';
 import { tags } from './elements.js';
 import { count, messages } from './format.js';
+import { redrivePath } from './recipients.js';
 
 const { button, dialog, div, form, h2, input, label, p, progress, span } = tags;
 
@@ -26,7 +27,7 @@ const ACTIONS = {
     name: 'Redrive',
     done: 'Returned',
     doing: 'Returning',
-    meaning: (them) => `The source queue’s consumers will be able to receive ${them} again.`,
+    meaning: (them) => `Only the consumers there will be able to receive ${them} again.`,
   },
 };
 
@@ -45,9 +46,9 @@ export function outcome(action, { done, changed, withoutSource }) {
     .join(' ');
 }
 
-/** Asks whether to return dead letters, and names their queue if there is only one. */
-export const redriveQuestion = ({ sources }, number) => ({
-  title: `Redrive ${messages(number)}${sources.length === 1 ? ` to ${sources[0]}` : ''}?`,
+/** Asks whether to return dead letters, and names their recipients. */
+export const redriveQuestion = (queue, number, group, source) => ({
+  title: `Redrive ${messages(number)}${redrivePath(queue, group, source)}?`,
 });
 
 /** Each page takes the server up to a quarter of a second. */
@@ -120,9 +121,10 @@ export async function act(api, group, action, keys, done, question) {
  * @param criteria as the server names them
  * @param what the criteria in words, such as "that are visible"
  * @param started called when it has begun
+ * @param path names the recipients, if the action is a redrive
  */
-export function actOnAll(api, action, criteria, what, started) {
-  showDialog((close) => h(AllQuestion, { api, action, criteria, what, started, close }));
+export function actOnAll(api, action, criteria, what, started, path) {
+  showDialog((close) => h(AllQuestion, { api, action, criteria, what, started, path, close }));
 }
 
 /**
@@ -135,6 +137,7 @@ export function actOnAll(api, action, criteria, what, started) {
  *   action: string,
  *   criteria: object,
  *   what: string,
+ *   path: string,
  *   started: () => void,
  *   close: () => void,
  * }, AllQuestionState>}
@@ -193,6 +196,7 @@ class AllQuestion extends Component {
 
   render() {
     const { action, what } = this.props;
+    const path = action === 'redrive' ? this.props.path : '';
     const { task, warning, failure, isStarted, perSecond } = this.state;
     const { name, isDangerous } = ACTIONS[action];
     const isCounted = task?.status === 'selected';
@@ -201,7 +205,7 @@ class AllQuestion extends Component {
       { ref: this.dialog, onClose: this.cancel, 'aria-labelledby': 'question' },
       form(
         { onSubmit: this.start },
-        h2({ id: 'question' }, isCounted ? `${name} ${messages(total)}?` : 'Counting…'),
+        h2({ id: 'question' }, isCounted ? `${name} ${messages(total)}${path}?` : 'Counting…'),
         p(
           { role: 'status' },
           isCounted

@@ -4,6 +4,7 @@ import { actionName, actOnAll } from './bulk.js';
 import { tags, unseenHead, when } from './elements.js';
 import { count, messages } from './format.js';
 import { CAUSES } from './reasons.js';
+import { recipientName, redrivePath } from './recipients.js';
 import { address, filter } from './route.js';
 import { criteria, described } from './search.js';
 
@@ -27,7 +28,7 @@ const MAX_SHOWN = 200;
 /**
  * Dead letters by the queue that they come from, by their cause and by an attribute, such as the error.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'clock' | 'changed' | 'changes'>, CausesState>}
+ * @extends {Component<Omit<QueueProps, 'refresh'>, CausesState>}
  */
 export class CausesScreen extends Component {
   /** @type {CausesState} */
@@ -178,7 +179,7 @@ export class CausesScreen extends Component {
       { key: JSON.stringify([source, cause?.kind, value]) },
       td(
         { class: 'name' },
-        a({ class: 'row', href: address({ queue, filters }) }, source ?? (group ? 'This queue' : this.sender(cause))),
+        a({ class: 'row', href: address({ queue, filters }) }, source ?? (group ? recipientName(this.props.queue, this.props.group) : this.sender(cause))),
       ),
       td(
         { class: 'cause' },
@@ -207,8 +208,13 @@ export class CausesScreen extends Component {
       {
         type: 'button',
         onClick: () =>
-          actOnAll(api, action, criteria(filters, clock.now()), described(filters, this.props.route.queue.api), () =>
-            changed(),
+          actOnAll(
+            api,
+            action,
+            criteria(filters, clock.now()),
+            described(filters, this.props.route.queue.api),
+            () => changed(),
+            redrivePath(this.props.queue, this.props.group, filters.source),
           ),
       },
       actionName(action),

@@ -5,6 +5,7 @@ import { closeLink, mark, reveal, tags } from './elements.js';
 import { size } from './format.js';
 import { indented } from './json.js';
 import { formatReason } from './reasons.js';
+import { ownerOf, queueRecipients, recipientName, recipients } from './recipients.js';
 import { address, IMPORT } from './route.js';
 
 const {
@@ -51,6 +52,7 @@ const ORIGINALS = {
  *   attributes: Schemas['Attribute'][],
  *   isEncoded: boolean,
  *   deduplicationId: string,
+ *   isDirected: boolean,
  *   original?: Message,
  *   toSource?: boolean,
  *   replaces?: boolean,
@@ -58,7 +60,7 @@ const ORIGINALS = {
  *   sending?: boolean,
  *   problem?: string,
  *   outcomes?: Schemas['GroupOutcome'][],
- *   sent?: Schemas['SendResult'] & { original?: string, source: Queue },
+ *   sent?: Schemas['SendResult'] & { original?: string, source: Queue, isDirected: boolean },
  * }} ComposeState
  */
 
@@ -70,7 +72,13 @@ const ORIGINALS = {
  */
 export class ComposePanel extends Component {
   /** @type {ComposeState} */
-  state = { body: '', attributes: [], isEncoded: this.props.queue.api === 'MNS', ...this.ids() };
+  state = {
+    body: '',
+    attributes: [],
+    isEncoded: this.props.queue.api === 'MNS',
+    isDirected: Boolean(this.props.route.filters.from),
+    ...this.ids(),
+  };
   first = createRef();
 
   componentDidMount() {
@@ -135,10 +143,12 @@ export class ComposePanel extends Component {
     const {
       api,
       queue,
+      group,
       route: { filters },
       changed,
     } = this.props;
     const { original, toSource, replaces } = this.state;
+    const isDirected = replaces || this.state.isDirected;
     try {
       const source = toSource && original.deadLetterSource ? { ...queue, key: original.deadLetterSource } : queue;
       /** @type {Schemas['SendResult'] & { original?: string }} */
@@ -149,11 +159,16 @@ export class ComposePanel extends Component {
             { group: filters.group, toSource },
             this.message(),
           )
-        : await new QueueApi(source).request('POST', '/messages', {}, this.message());
+        : await new QueueApi(source).request(
+            'POST',
+            '/messages',
+            { group: isDirected ? group.name : '' },
+            this.message(),
+          );
       this.setState({
         sending: false,
         outcomes: sent.consumerGroups,
-        ...(sent.stored ? { sent: { ...sent, source }, ...this.ids(original) } : { problem: sent.problem }),
+        ...(sent.stored ? { sent: { ...sent, source, isDirected }, ...this.ids(original) } : { problem: sent.problem }),
       });
       if (sent.original === 'deleted') {
         this.setState({ replaces: false, isReplaced: true });
@@ -215,6 +230,7 @@ export class ComposePanel extends Component {
           queue.messageFields.map((name) => this.field(name)),
         ),
         this.destination(),
+        this.recipients(),
         problem && p({ class: 'alarm', role: 'alert' }, problem),
         p(
           { class: 'actions' },
@@ -232,8 +248,10 @@ export class ComposePanel extends Component {
   /** Confirms that the message was sent, and links to it. */
   confirmation() {
     const { sent, outcomes } = this.state;
-    const target = sent.source.key === this.props.queue.key ? '' : ` to ${sent.source.key}`;
-    const group = outcomes?.find(({ reason }) => !reason)?.name;
+    const { queue, group: shown } = this.props;
+    const here = sent.isDirected && queue.groups.length > 1 ? ` to ${recipientName(queue, shown)}` : '';
+    const target = sent.source.key === queue.key ? here : ` to ${sent.source.key}`;
+    const group = here ? ownerOf(queue, shown).name : outcomes?.find(({ reason }) => !reason)?.name;
     return span(
       { role: 'status' },
       `Sent${target}. ${ORIGINALS[sent.original] ?? ''} `,
@@ -279,6 +297,16 @@ export class ComposePanel extends Component {
           ),
       )
     );
+  }
+
+  /** A replacement always goes to the original's consumer group alone. */
+  recipients() {
+    const { queue, group } = this.props;
+    const { original, toSource, replaces, isDirected } = this.state;
+    const choose = replaces ? undefined : (value) => this.change({ isDirected: value });
+    return toSource && original.deadLetterSource
+      ? queueRecipients([original.deadLetterSource])
+      : recipients(queue, group, replaces || isDirected, choose);
   }
 
   field(name) {

@@ -78,12 +78,16 @@ export function eventName({ type, receiveCount, attempt, reason }) {
 export function sourceName(source) {
   const part =
     'type' in source &&
+    !isGroupsDeadLetterQueue(source) &&
     (source.subscriptionName ?? (source.consumerGroup === PRIMARY ? undefined : source.consumerGroup));
   return [
     source.queue ?? source.topic ?? ('type' in source ? source.endpoint : undefined),
     part && span({ class: 'note' }, ` › ${part}`),
   ];
 }
+
+/** Whether the queue's name, such as `billing-dlq`, already names the consumer group. */
+export const isGroupsDeadLetterQueue = (source) => source.queue === `${source.consumerGroup}-dlq`;
 
 /** OCI Queue's default name for the primary consumer group. */
 const PRIMARY = 'Primary Consumer Group';

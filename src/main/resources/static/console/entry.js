@@ -2,7 +2,7 @@ import { Component, h } from './preact.module.js';
 import { get } from './api.js';
 import { Body } from './body.js';
 import { closeLink, copyButton, tags } from './elements.js';
-import { eventName, moment, result, sourceName } from './entries.js';
+import { eventName, isGroupsDeadLetterQueue, moment, result, sourceName } from './entries.js';
 import { count } from './format.js';
 import { focusPanel } from './keys.js';
 import { reasonList } from './reasons.js';
@@ -71,6 +71,7 @@ export class EntryPanel extends Component {
     const { message, failure } = this.state;
     const { api, account, region, queue, queueKey, topic, visibleAt, time } = event;
     const attributes = Object.entries(message?.attributes ?? {});
+    const group = isGroupsDeadLetterQueue(event) ? queue : undefined;
     return [
       messageId && p({ class: 'note id' }, messageId, copyButton(messageId, 'Copy ID')),
       failure && p({ class: 'note', role: 'alert' }, failure),
@@ -83,7 +84,10 @@ export class EntryPanel extends Component {
               searched: filters.value === messageId ? undefined : filters.value,
             })),
       facts([
-        ['Queue', queue && a({ href: address({ queue: { api, account, region, key: queueKey } }) }, queue)],
+        [
+          'Queue',
+          queue && a({ href: address({ queue: { api, account, region, key: queueKey }, filters: { group } }) }, queue),
+        ],
         ['Topic', topic && a({ href: address({ topic: { api, account, region, name: topic } }) }, topic)],
         ['Subscription', event.subscription],
         ['Endpoint', event.endpoint],

@@ -79,7 +79,7 @@ export class FaultsSection extends Component {
     const { act } = this.props;
     return tr(
       { key: fault.id },
-      td(fault.action ?? 'Any', fault.queue && [' on ', code(fault.queue)]),
+      td(fault.action ?? 'Any', fault.queue && [' on ', code(queueName(fault))]),
       td(EFFECTS[effectOf(fault)].text(fault), fault.delay && effectOf(fault) !== 'delay' && ` after ${fault.delay}`),
       td({ class: 'number' }, count(fault.hits)),
       td(
@@ -175,4 +175,13 @@ function failureText({ error, entries }) {
   const subject =
     entries === undefined ? 'Fails' : entries === 1 ? 'The first entry fails' : `The first ${entries} entries fail`;
   return [`${subject} with `, typeof error === 'string' ? code(error) : 'a non-retryable error'];
+}
+
+/**
+ * A fault on `billing-dlq` is stored as one on `orders-dlq` and the consumer group `billing`.
+ *
+ * @param {ToolSchemas['FaultView']} fault
+ */
+function queueName({ queue, consumerGroup }) {
+  return consumerGroup && queue.endsWith('-dlq') ? `${consumerGroup}-dlq` : queue;
 }

@@ -21,12 +21,8 @@ const OF_PRIMARY = ['displayName', 'isEnabled'];
  * @param {ConsumerGroup} group
  * @param {Queue} queue
  */
-export function groupName({ name, displayName, deadLettersOf }, { groups }) {
+export function groupName({ name, displayName }, { groups }) {
   const owners = groups.filter((group) => !group.deadLettersOf);
-  if (deadLettersOf) {
-    const owner = owners.find((group) => group.name === deadLettersOf);
-    return `Dead letters${owners.length === 1 ? '' : ` from ${owner?.displayName || deadLettersOf}`}`;
-  }
   return displayName || (owners.length === 1 ? 'Messages' : name);
 }
 

@@ -2,6 +2,7 @@ import { Component } from './preact.module.js';
 import { closeLink, tags } from './elements.js';
 import { count, messages } from './format.js';
 import { focusPanel } from './keys.js';
+import { recipients } from './recipients.js';
 import { address, NEW } from './route.js';
 
 const { a, article, button, div, form, h2, header, input, label, li, p, progress, span, ul } = tags;
@@ -20,6 +21,7 @@ const FIELDS = {
 
 /**
  * @typedef {{
+ *   isDirected: boolean,
  *   name?: string,
  *   size?: number,
  *   read: number,
@@ -34,11 +36,18 @@ const FIELDS = {
 /**
  * Sends the messages of an exported file, and says which lines were refused.
  *
- * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'changed'>, ImportState>}
+ * @extends {Component<Pick<QueueProps, 'api' | 'route' | 'queue' | 'group' | 'changed'>, ImportState>}
  */
 export class ImportPanel extends Component {
   /** @type {ImportState} */
-  state = { read: 0, sent: 0, refused: 0, refusals: [], leftOut: [] };
+  state = {
+    read: 0,
+    sent: 0,
+    refused: 0,
+    refusals: [],
+    leftOut: [],
+    isDirected: this.props.queue.consumerGroupCount > 1,
+  };
 
   componentDidMount() {
     focusPanel();
@@ -51,6 +60,7 @@ export class ImportPanel extends Component {
   read = async (event) => {
     const file = event.target.files[0];
     const run = (this.run = {});
+    const group = this.state.isDirected ? this.props.group.name : '';
     let line = 1;
     this.setState({
       name: file.name,
@@ -67,7 +77,7 @@ export class ImportPanel extends Component {
         const done = await this.props.api.request(
           'POST',
           '/import',
-          {},
+          { group },
           new Blob([lines.join('\n')], { type: 'application/x-ndjson' }),
         );
         const first = line;
@@ -106,16 +116,19 @@ export class ImportPanel extends Component {
   render() {
     const {
       queue,
+      group,
       route: { filters },
     } = this.props;
-    const { name, size, read, sent, refused, refusals, leftOut, ending } = this.state;
+    const { name, size, read, sent, refused, refusals, leftOut, ending, isDirected } = this.state;
     const isRunning = ending === 'running';
+    const choose = isRunning ? undefined : (value) => this.setState({ isDirected: value });
     return article(
       { class: 'message', tabindex: -1, 'aria-label': 'Import messages' },
       header(h2('Import messages'), closeLink(address({ queue, filters }))),
       p(a({ href: address({ queue, message: NEW, filters }) }, 'Send a single message instead')),
       form(
         { class: 'compose' },
+        recipients(queue, group, isDirected, choose),
         label(
           'File with one JSON message per line, such as an export from any queue',
           input({ type: 'file', accept: '.ndjson,.jsonl,.json,.txt', disabled: isRunning, onChange: this.read }),

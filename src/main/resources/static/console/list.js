@@ -8,6 +8,7 @@ import { copyable, named, tags, when } from './elements.js';
 import { count, size } from './format.js';
 import { focusPanel } from './keys.js';
 import { PassedThrough } from './passed.js';
+import { redrivePath } from './recipients.js';
 import { address, NEW } from './route.js';
 import { criteria, described, isSearch, searchedText, SearchForm } from './search.js';
 import { stateNames } from './states.js';
@@ -451,6 +452,7 @@ export class MessageList extends Component {
           this.chooseNone();
           changed();
         },
+        redrivePath(queue, this.props.group, filters.source),
       );
     } else {
       const isWanted = ({ state }) => action !== 'release' || state !== 'visible';
@@ -464,7 +466,7 @@ export class MessageList extends Component {
           this.search();
           changed(result);
         },
-        action === 'redrive' && redriveQuestion(queue, keys.length),
+        action === 'redrive' && redriveQuestion(queue, keys.length, this.props.group),
       );
     }
   }

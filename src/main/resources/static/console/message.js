@@ -144,7 +144,15 @@ export class MessagePanel extends Component {
       button(
         {
           type: 'button',
-          onClick: () => act(api, filters.group, name, [key], changed, name === 'redrive' && redriveQuestion(queue, 1)),
+          onClick: () =>
+            act(
+              api,
+              filters.group,
+              name,
+              [key],
+              changed,
+              name === 'redrive' && redriveQuestion(queue, 1, group, message.deadLetterSource),
+            ),
         },
         actionName(name),
       );

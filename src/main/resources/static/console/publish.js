@@ -8,6 +8,7 @@ import { address } from './route.js';
 
 const { a, button, code, div, form, h2, input, label, li, ol, p, section, small, textarea } = tags;
 
+const MAX_NAMED = 10;
 const ATTRIBUTE_TYPES = {
   SNS: ['String', 'String.Array', 'Number', 'Binary'],
   MNS: ['STRING', 'NUMBER', 'BOOLEAN', 'BINARY'],
@@ -129,6 +130,7 @@ export class PublishForm extends Component {
             ),
           ),
         ),
+        p({ class: 'note recipients' }, `Recipients: every subscription whose filter matches (${subscribers(topic)})`),
         problem && p({ class: 'alarm', role: 'alert' }, problem),
         p(
           { class: 'actions' },
@@ -161,6 +163,13 @@ export class PublishForm extends Component {
         ),
     ];
   }
+}
+
+/** @param {Schemas['TopicDetails']} topic */
+function subscribers({ subscriptions }) {
+  const names = subscriptions.filter(({ pending }) => !pending).map(({ queue, endpoint }) => queue?.name ?? endpoint);
+  const others = names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '';
+  return (names.slice(0, MAX_NAMED).join(', ') || 'there are none') + others;
 }
 
 /**

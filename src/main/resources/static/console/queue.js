@@ -76,6 +76,7 @@ export class QueueScreen extends Component {
     const { groups } = this.state.queue;
     return (
       groups.find(({ name }) => name === this.props.route.filters.group) ??
+      groups.find(({ displayName }) => displayName && displayName === this.props.route.filters.group) ??
       groups.find(({ enabled, deadLettersOf }) => enabled && !deadLettersOf) ??
       groups[0]
     );
@@ -85,7 +86,8 @@ export class QueueScreen extends Component {
   route() {
     const { route } = this.props;
     const group = this.group();
-    return route.filters.group || group === this.state.queue.groups[0]
+    const given = route.filters.group; // the tail knows only display names
+    return (given ? given !== group.displayName : group === this.state.queue.groups[0])
       ? route
       : { ...route, filters: { ...route.filters, group: group.name } };
   }
@@ -150,7 +152,7 @@ export class QueueScreen extends Component {
       case 'message-groups':
         return h(MessageGroupsScreen, { api, route, clock, changed });
       case 'causes':
-        return h(CausesScreen, { api, route, queue, clock, changed, changes });
+        return h(CausesScreen, { api, route, queue, group: this.group(), clock, changed, changes });
       case 'groups':
         return h(ConsumerGroups, { queue, api, refresh });
       case 'triggers':
@@ -169,7 +171,7 @@ export class QueueScreen extends Component {
     const route = this.route();
     const { api, clock } = this;
     return route.message === IMPORT
-      ? !server.readOnly && h(ImportPanel, { api, route, queue, changed: this.changed })
+      ? !server.readOnly && h(ImportPanel, { api, route, queue, group: this.group(), changed: this.changed })
       : route.message === NEW
         ? !server.readOnly &&
           h(ComposePanel, { key: route.filters.from, api, route, queue, group: this.group(), changed: this.changed })
@@ -192,6 +194,7 @@ export class QueueScreen extends Component {
             a({ href: address({}), class: 'quiet' }, 'Queues'),
             span({ class: 'quiet' }, '/'),
             name,
+            this.group().deadLettersOf && [span({ class: 'quiet' }, '/'), this.group().displayName],
             span({ class: 'tag' }, api),
             fifo && span({ class: 'tag' }, 'FIFO'),
           ),
@@ -361,7 +364,7 @@ export class QueueScreen extends Component {
     const isAll = queue.groups.length === 1;
     const hidden = `including those that are ${stateNames(queue.api).inFlight.toLowerCase()}`;
     ask({
-      title: `Purge ${queue.name}?`,
+      title: `Purge ${shown.deadLettersOf ? shown.displayName : queue.name}?`,
       text: isAll
         ? `This deletes all messages in the queue, ${hidden}.`
         : `This deletes only the messages in “${groupName({ name: group, ...shown }, queue)}”, ${hidden}.`,
@@ -388,7 +391,7 @@ export class QueueScreen extends Component {
 
   redrive = async () => {
     const { queue } = this.state;
-    const target = queue.sources.length === 1 ? queue.sources[0] : 'their source queues';
+    const target = queue.sources.length === 1 ? queue.sources[0] : `their source queues (${queue.sources.join(', ')})`;
     ask({
       title: 'Redrive all dead letters?',
       text:

@@ -75,7 +75,7 @@ async function stored(parameters, after, limit) {
         mark(dead ? 'dead' : message.state),
         dead ? 'Dead letter' : stateNames(api)[message.state],
       ),
-      source: [queue, consumerGroup && span({ class: 'note' }, ` › ${consumerGroup}`)],
+      source: [queue, consumerGroup && !dead && span({ class: 'note' }, ` › ${consumerGroup}`)],
       api,
       account,
       text: message.excerpt ?? message.decodedBody ?? message.body,

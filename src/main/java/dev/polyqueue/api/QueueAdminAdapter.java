@@ -107,6 +107,19 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
                 messages.stream().map(message -> newMessage(queue, message)).toList()));
     }
 
+    /**
+     * The name of a consumer group's dead-letter queue, wherever it is shown: {@code billing-dlq} for the group
+     * {@code billing}, or {@code orders-dlq} for the only group of the queue {@code orders}.
+     *
+     * @param group a consumer group or its dead-letter group
+     */
+    public final String deadLetterQueueName(Queue queue, ConsumerGroup group) {
+        return ConsumerGroup.deadLetterGroup(
+                queue.consumerGroups().size() > 1 && this instanceof ConsumerGroupActions actions
+                        ? actions.groupName(queue, queue.ownerOf(group))
+                        : queueName(queue));
+    }
+
     /** Clears the state that the API keeps about an account's former queues. */
     public void forget(String account) {}
 

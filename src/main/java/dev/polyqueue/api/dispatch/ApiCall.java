@@ -108,6 +108,11 @@ public abstract class ApiCall {
         return request.isLongerThan(MAX_PARSED_BYTES) ? notes.queueName() : queueName();
     }
 
+    /** Like {@link #knownQueueName}, but one consumer group's dead-letter queue is named after that group. */
+    public @Nullable String shownQueueName() {
+        return knownQueueName();
+    }
+
     /**
      * The name of the consumer group that this call addresses, or null. Known after {@link #queueName} or the action.
      */
@@ -115,7 +120,7 @@ public abstract class ApiCall {
         return null;
     }
 
-    /** Whether {@link #consumerGroupName} is only the implicit group of a queue without consumer groups. */
+    /** Whether {@link #consumerGroupName} is the only group of its queue. */
     public boolean isOnPlainQueue() {
         return false;
     }

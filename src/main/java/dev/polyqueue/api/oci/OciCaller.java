@@ -30,7 +30,7 @@ public interface OciCaller extends Caller {
     CallEntries entries();
 
     /** Records the consumer group that the request addresses, which saves the test tools a second lookup. */
-    void recordConsumerGroup(String displayName, boolean queueSupportsGroups);
+    void recordConsumerGroup(String displayName, boolean isOneOfSeveral);
 
     /** @throws OciException if the caller may not use queues with this display name */
     default void checkMayUseQueue(String displayName) {

@@ -8,5 +8,11 @@ import java.util.List;
  * A message to be stored, with its destination.
  *
  * @param recipients the consumer groups that get it; may be empty
+ * @param directed whether the sender chose the recipients, so that the other groups did not skip it
  */
-public record RoutedMessage(Queue queue, NewMessage message, List<ConsumerGroup> recipients) {}
+public record RoutedMessage(Queue queue, NewMessage message, List<ConsumerGroup> recipients, boolean directed) {
+
+    public RoutedMessage(Queue queue, NewMessage message, List<ConsumerGroup> recipients) {
+        this(queue, message, recipients, false);
+    }
+}

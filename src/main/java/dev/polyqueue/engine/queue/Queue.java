@@ -66,6 +66,13 @@ public record Queue(
                 .toList();
     }
 
+    /** The consumer group that a dead-letter group belongs to. Any other group is its own owner. */
+    public ConsumerGroup ownerOf(ConsumerGroup group) {
+        return Optional.ofNullable(group.deadLettersOf())
+                .flatMap(this::consumerGroup)
+                .orElse(group);
+    }
+
     /** The dead-letter group of a consumer group, if it has one. */
     public Optional<ConsumerGroup> deadLetterGroup(ConsumerGroup consumerGroup) {
         return allConsumerGroups.stream()

@@ -64,7 +64,7 @@ class DeadLettersBrowserIT {
         pages.picture("causes");
 
         pages.see(By.xpath("//tr[td='Timeout']//button[.='Redrive']")).click();
-        pages.seeText("Redrive 2 messages?");
+        pages.seeText("Redrive 2 messages to shop?");
         pages.press("Redrive");
 
         pages.seeText("Returned 2 messages.");

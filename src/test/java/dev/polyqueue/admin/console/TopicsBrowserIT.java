@@ -57,6 +57,7 @@ class TopicsBrowserIT {
         pages.press("Create");
         pages.seeText("http://localhost:1/hook");
         pages.press("Publish message");
+        pages.seeText("Recipients: every subscription whose filter matches (");
         pages.fill("Body", "Hello");
         pages.fill("Tag", "news");
         pages.press("Publish");

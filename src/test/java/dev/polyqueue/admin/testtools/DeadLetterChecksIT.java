@@ -187,7 +187,7 @@ class DeadLetterChecksIT {
         assertThat(advance.join().at("/deliveries").asInt(0))
                 .as("%s", advance.join())
                 .isEqualTo(2);
-        assertThat(advance.join().at("/event/deadLetterQueue").stringValue()).isEqualTo("jobs-dlq");
+        assertThat(advance.join().at("/event/deadLetterQueue").stringValue()).isEqualTo("billing-dlq");
         assertThat(values(tools.get("events?queue=jobs&type=sent&exactly=1"), "body"))
                 .containsExactly("job");
         assertThat(types("jobs", "billing")).containsExactly("sent", "received", "received", "deadLettered");
@@ -197,8 +197,7 @@ class DeadLetterChecksIT {
                 .containsExactly("billing");
         assertThat(types("jobs-dlq", "audit")).isEmpty();
         assertThat(tools.get("queues/jobs/idle").status()).isEqualTo(200);
-        assertThat(failure(tools.get("queues/jobs-dlq/idle"), 408, "Timeout"))
-                .contains("is waiting in jobs-dlq (consumer group billing)");
+        assertThat(failure(tools.get("queues/jobs-dlq/idle"), 408, "Timeout")).contains("is waiting in billing-dlq");
         assertThat(failure(tools.get("events?queue=jobs&consumerGroup=biling&exactly=0"), 409, "UnknownConsumerGroup"))
                 .startsWith("There is no consumer group named biling in queue jobs. Did you mean billing?");
     }

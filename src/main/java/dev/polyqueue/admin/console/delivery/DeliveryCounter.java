@@ -60,12 +60,16 @@ public final class DeliveryCounter implements PushObserver, MessageObserver {
         for (ConsumerGroup group : queue.allConsumerGroups()) {
             if (!group.isDeadLetterGroup()) {
                 int matched = 0;
+                int offered = 0;
                 for (RoutedMessage message : messages) {
-                    for (ConsumerGroup recipient : message.recipients()) {
-                        matched += recipient.id() == group.id() ? 1 : 0;
+                    if (!message.directed()) {
+                        offered++;
+                        for (ConsumerGroup recipient : message.recipients()) {
+                            matched += recipient.id() == group.id() ? 1 : 0;
+                        }
                     }
                 }
-                add(new GroupKey(queue, group), new DeliveryCounts(matched, messages.size() - matched, 0));
+                add(new GroupKey(queue, group), new DeliveryCounts(matched, offered - matched, 0));
             }
         }
     }

@@ -105,18 +105,16 @@ class DiagramService {
         String queueId = id(queue.key());
         boolean hasSeveral = queue.consumerGroups().size() > 1;
         for (ConsumerGroup group : queue.consumerGroups()) {
-            String name = hasSeveral && apis.of(queue) instanceof ConsumerGroupActions actions
-                    ? actions.groupName(queue, group)
-                    : entry.name();
             String source = queueId;
-            if (hasSeveral) {
-                source = addGroupNode(graph, queue, group, name);
+            if (hasSeveral && apis.of(queue) instanceof ConsumerGroupActions actions) {
+                source = addGroupNode(graph, queue, group, actions.groupName(queue, group));
                 graph.addEdge(DiagramEdge.consumerGroup(queueId, source, group.filter()));
             }
             int maxReceiveCount = queue.maxReceiveCount(group);
             ConsumerGroup deadLetters = queue.deadLetterGroup(group).orElse(null);
             if (deadLetters != null && (maxReceiveCount > 0 || hasDeadLetters)) {
-                String target = addGroupNode(graph, queue, deadLetters, ConsumerGroup.deadLetterGroup(name));
+                String target =
+                        addGroupNode(graph, queue, deadLetters, apis.of(queue).deadLetterQueueName(queue, group));
                 graph.addEdge(DiagramEdge.deadLetters(source, target, maxReceiveCount > 0 ? maxReceiveCount : null));
             }
         }

@@ -22,7 +22,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -127,20 +126,17 @@ class AllQueuesSearchService {
     private SearchResult result(Target target, Instant now, MessageView message) {
         Queue queue = target.entry.queue();
         ConsumerGroup consumerGroup = target.consumerGroup;
-        ConsumerGroup owner = Optional.ofNullable(consumerGroup.deadLettersOf())
-                .flatMap(queue::consumerGroup)
-                .orElse(consumerGroup);
         return new SearchResult(
                 queue.key().provider().queueApi().name(),
                 queue.account(),
                 queue.key().region(),
                 consumerGroup.isDeadLetterGroup()
-                        ? ConsumerGroup.deadLetterGroup(target.entry.name())
+                        ? apis.of(queue).deadLetterQueueName(queue, consumerGroup)
                         : target.entry.name(),
                 queue.key().name(),
                 apis.of(queue) instanceof ConsumerGroupActions ? consumerGroup.name() : null,
                 queue.consumerGroups().size() > 1 && apis.of(queue) instanceof ConsumerGroupActions actions
-                        ? actions.groupName(queue, owner)
+                        ? actions.groupName(queue, queue.ownerOf(consumerGroup))
                         : null,
                 consumerGroup.isDeadLetterGroup() || !target.entry.sources().isEmpty(),
                 now,

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * A consumer group.
  *
  * @param id the ID that clients use for the group (its OCID in OCI); absent for a dead-letter group and in other APIs
- * @param displayName the name that its owner chose; absent if the API has no display names
+ * @param displayName the name that its owner chose or, for a dead-letter group, a name such as {@code billing-dlq};
+ *     absent if the API has no display names
  * @param deadLettersOf the group whose dead letters it holds; absent unless it is a dead-letter group
  * @param filter selects the group's messages; absent if it receives all messages
  * @param maxReceiveCount absent if the queue's setting applies
@@ -47,7 +48,9 @@ record ConsumerGroupView(
         return new ConsumerGroupView(
                 consumerGroup.name(),
                 actions == null ? null : actions.groupId(queue, consumerGroup),
-                actions == null ? null : actions.groupName(queue, consumerGroup),
+                consumerGroup.isDeadLetterGroup()
+                        ? api.deadLetterQueueName(queue, consumerGroup)
+                        : actions == null ? null : actions.groupName(queue, consumerGroup),
                 consumerGroup.deadLettersOf(),
                 consumerGroup.enabled(),
                 consumerGroup.filter(),

@@ -6,7 +6,9 @@ import dev.polyqueue.admin.console.function.MappingView;
 import dev.polyqueue.admin.console.task.TaskView;
 import dev.polyqueue.api.OutgoingMessage.Field;
 import dev.polyqueue.api.QueueAdminAdapter;
+import dev.polyqueue.api.aws.sqs.queue.Forwarding;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.redrive.MoveTask;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param subscriptionDeadLetters whether a subscription uses it as its dead-letter queue
  * @param messageFields the message fields that the queue supports besides the body and attributes
  * @param attributeTypes the types of message attributes; empty if attributes are untyped
+ * @param copyTo the queue that also gets what is sent to this one; absent if there is none
+ * @param moveTo the queue that gets it instead; absent if there is none
  * @param tasks the latest bulk tasks, newest first
  * @param redrive the latest redrive of its messages; absent if there was none
  */
@@ -45,6 +49,8 @@ record QueueDetails(
         boolean subscriptionDeadLetters,
         Set<Field> messageFields,
         List<String> attributeTypes,
+        @Nullable String copyTo,
+        @Nullable String moveTo,
         List<TaskView> tasks,
         @Nullable RedriveView redrive) {
 
@@ -78,6 +84,8 @@ record QueueDetails(
                 subscriptionDeadLetters,
                 api.messageFields(queue),
                 api.attributeTypes(),
+                Forwarding.COPY_TO.target(queue).map(QueueKey::name).orElse(null),
+                Forwarding.MOVE_TO.target(queue).map(QueueKey::name).orElse(null),
                 tasks,
                 redrive == null ? null : RedriveView.of(redrive));
     }

@@ -46,8 +46,11 @@ class MessageImportService {
         this.json = json;
     }
 
-    /** @param file one JSON message per line, in UTF-8 */
-    Imported importFile(Queue queue, byte[] file) {
+    /**
+     * @param group see {@link MessageSender#send}
+     * @param file one JSON message per line, in UTF-8
+     */
+    Imported importFile(Queue queue, @Nullable String group, byte[] file) {
         String[] lines = new String(file, StandardCharsets.UTF_8).split("\r?\n", MAX_LINES + 1);
         if (lines.length > MAX_LINES && !lines[MAX_LINES].isBlank()) {
             throw new InvalidRequestException(
@@ -56,7 +59,7 @@ class MessageImportService {
         if (Stream.of(lines).allMatch(String::isBlank)) {
             throw new InvalidRequestException("The file contains no messages");
         }
-        Import running = new Import(queue);
+        Import running = new Import(queue, group);
         return running.send(running.validLines(lines));
     }
 
@@ -76,12 +79,14 @@ class MessageImportService {
     private final class Import {
 
         private final Queue queue;
+        private final @Nullable String group;
         private final Set<Field> leftOut = EnumSet.noneOf(Field.class);
         private final List<Refusal> refused = new ArrayList<>();
         private int sent;
 
-        Import(Queue queue) {
+        Import(Queue queue, @Nullable String group) {
             this.queue = queue;
+            this.group = group;
         }
 
         List<Line> validLines(String[] lines) {
@@ -122,8 +127,8 @@ class MessageImportService {
         }
 
         private void sendBatch(List<Line> batch) {
-            List<SendResult> results =
-                    sender.send(queue.key(), batch.stream().map(Line::message).toList());
+            List<SendResult> results = sender.send(
+                    queue.key(), group, batch.stream().map(Line::message).toList());
             for (int i = 0; i < results.size(); i++) {
                 String problem = results.get(i).problem();
                 if (problem == null) {

@@ -52,7 +52,8 @@ class MessageReplaceService {
                 .orElseThrow(() -> InvalidRequestException.conflict(
                         "The message has since been received, moved or deleted, so nothing was sent"));
         QueueKey destination = toSource ? source(queue, chosen, original) : queue.key();
-        SendResult sent = sender.send(destination, List.of(message)).get(0);
+        String recipient = destination.equals(queue.key()) ? chosen.name() : ConsumerGroup.PRIMARY;
+        SendResult sent = sender.send(destination, recipient, List.of(message)).get(0);
         return new Replacement(
                 sent, destination.name(), sent.stored() ? delete(queue, chosen, position) : Original.KEPT);
     }

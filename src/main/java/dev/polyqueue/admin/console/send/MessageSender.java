@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.console.send;
 
+import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.message.MessageKeys;
 import dev.polyqueue.admin.console.send.SendResult.GroupOutcome;
 import dev.polyqueue.api.ApiRegistry;
@@ -46,22 +47,35 @@ class MessageSender {
     /**
      * Sends messages in the given order, all or none.
      *
+     * @param group the only consumer group that gets them, or its dead-letter group. As in a redrive, no filter applies
+     *     and nothing is forwarded to another queue. Null to send as a client does
      * @throws InvalidRequestException with the API's error text if any message is invalid
      */
-    List<SendResult> send(QueueKey key, List<OutgoingMessage> outgoing) {
+    List<SendResult> send(QueueKey key, @Nullable String group, List<OutgoingMessage> outgoing) {
         return Futures.await(messages.onCurrentQueue(() -> {
             Queue queue = queues.find(key).orElseThrow(QueueNotFoundException::new);
             outgoing.forEach(message -> check(queue, message));
-            List<SendRequest> requests = apis.of(queue).requests(queue, outgoing);
+            List<SendRequest> requests = requests(queue, group, outgoing);
             return messages.send(requests).thenApply(sent -> {
                 List<SendResult> results = new ArrayList<>();
                 SendRequest first = requests.get(0); // copies in other queues are not reported
                 for (int i = 0; i < outgoing.size(); i++) {
-                    results.add(result(queue, first.queue(), first.messages().get(i), sent.get(i)));
+                    results.add(result(queue, first, first.messages().get(i), sent.get(i)));
                 }
                 return results;
             });
         }));
+    }
+
+    private List<SendRequest> requests(Queue queue, @Nullable String group, List<OutgoingMessage> outgoing) {
+        QueueAdminAdapter api = apis.of(queue);
+        if (group == null) {
+            return api.requests(queue, outgoing);
+        }
+        return List.of(new SendRequest(
+                queue,
+                outgoing.stream().map(message -> api.newMessage(queue, message)).toList(),
+                queue.ownerOf(QueueCatalog.consumerGroup(queue, group))));
     }
 
     /** @throws InvalidRequestException if the API does not accept the message */
@@ -91,7 +105,7 @@ class MessageSender {
         return field.name().toLowerCase(Locale.ROOT).replace('_', ' ').replace(" id", " ID");
     }
 
-    private SendResult result(Queue queue, Queue destination, NewMessage message, SentMessage sent) {
+    private SendResult result(Queue queue, SendRequest request, NewMessage message, SentMessage sent) {
         String id = apis.messageId(queue, sent.id());
         if (sent.duplicate()) {
             return new SendResult(
@@ -102,14 +116,14 @@ class MessageSender {
                             + " five minutes ago. Use a different ID",
                     null);
         }
-        List<GroupOutcome> outcomes = outcomes(queue, message);
+        List<GroupOutcome> outcomes = request.recipient() == null ? outcomes(queue, message) : List.of();
         if (sent.dropped()) {
             return new SendResult(
                     id, null, false, "The message was dropped because it matches no consumer group's filter", outcomes);
         }
         return new SendResult(
                 id,
-                queue.id() == destination.id() ? MessageKeys.format(MessagePosition.of(message, sent)) : null,
+                queue.id() == request.queue().id() ? MessageKeys.format(MessagePosition.of(message, sent)) : null,
                 true,
                 null,
                 outcomes.size() > 1 ? outcomes : null);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param stored whether the message is now in a queue
  * @param problem why it was not stored; absent if it was
  * @param consumerGroups which groups the message went to; absent if the queue has only one group and the message went
- *     to it
+ *     to it, or if the request chose the group
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record SendResult(

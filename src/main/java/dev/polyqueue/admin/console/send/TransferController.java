@@ -98,12 +98,19 @@ class TransferController {
      * Imports messages into a queue in any API. The body is a file from {@code exportMessages}, up to 16 MiB and
      * 50,000 lines. The messages are sent in order, and the queue's API validates each one. With curl, use
      * {@code --data-binary @file}.
+     *
+     * @param group the only consumer group that gets the messages, whatever its filter. A dead-letter group stands
+     *     for its consumer group. By default, every group whose filter matches
      */
     @PostMapping("/import")
-    Imported importMessages(QueueReference reference, HttpServletRequest request, @RequestBody byte[] file) {
+    Imported importMessages(
+            QueueReference reference,
+            @RequestParam(required = false) @Nullable String group,
+            HttpServletRequest request,
+            @RequestBody byte[] file) {
         if (!String.valueOf(request.getContentType()).startsWith(LINES)) {
             throw new InvalidRequestException("Send the lines with the header Content-Type: " + LINES);
         }
-        return imports.importFile(catalog.findToChange(reference), file);
+        return imports.importFile(catalog.findToChange(reference), group, file);
     }
 }

@@ -141,7 +141,7 @@ class FaultChecker {
     private String reason(Set<String> accounts, Fault fault) {
         List<RequestView> requests = journal.select(accounts, null).requests();
         boolean wasNamed = requests.stream()
-                .anyMatch(each -> fault.matchesTarget(each.queue(), each.consumerGroup(), each.topic()));
+                .anyMatch(each -> fault.matchesTarget(each.plainName(), each.consumerGroup(), each.topic()));
         return (wasNamed ? Optional.<String>empty() : whyUnknown(accounts, fault))
                 .orElseGet(() -> reason(accounts, fault, requests) + mappingHint(accounts, fault));
     }
@@ -194,7 +194,7 @@ class FaultChecker {
 
     private static boolean matches(Fault fault, RequestView request) {
         return fault.matchesAction(request.calledApi(), request.action())
-                && fault.matchesTarget(request.queue(), request.consumerGroup(), request.topic());
+                && fault.matchesTarget(request.plainName(), request.consumerGroup(), request.topic());
     }
 
     private static Optional<RequestView> latest(List<RequestView> requests, Predicate<RequestView> condition) {

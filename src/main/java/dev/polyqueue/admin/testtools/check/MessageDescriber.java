@@ -127,7 +127,7 @@ final class MessageDescriber {
                 .map(same -> same.get(0))
                 .filter(copy -> copy.receives() > 0
                         && isInSnsEnvelope(copy.last().message().body()))
-                .map(copy -> names.name(copy.source()))
+                .map(copy -> names.displayName(copy.source()))
                 .distinct()
                 .toList();
         return queues.isEmpty()

@@ -135,7 +135,7 @@ final class RequestFilter {
     }
 
     private static boolean hasNames(RequestView request, SourceFilter names) {
-        return (names.queue() == null || names.queue().equals(request.queue()))
+        return (names.queue() == null || names.queue().equals(request.plainName()))
                 && (names.consumerGroup() == null || names.consumerGroup().equals(request.consumerGroup()))
                 && (names.topic() == null || names.topic().equals(request.topic()));
     }

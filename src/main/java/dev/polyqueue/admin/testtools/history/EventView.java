@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code pushFailed}, {@code pushAbandoned} or {@code confirmationFailed}
  * @param time the time on the account's clock
  * @param api the API of the queue or topic: {@code SQS}, {@code SNS}, {@code OCI} or {@code MNS}
- * @param queue the queue's name; absent in topic events. An OCI dead-letter queue is named after its source queue,
- *     with the suffix {@code -dlq}
+ * @param queue the queue's name; absent in topic events. An OCI dead-letter queue is named after its consumer group
+ *     or, if there is only one, after its queue, with the suffix {@code -dlq}
  * @param queueKey identifies the queue in console requests: its name, or the last part of its OCID
  * @param consumerGroup in OCI, the consumer group's display name, also for events in its dead-letter queue. Absent if
  *     the message was sent to more than one group
@@ -105,7 +105,7 @@ public record EventView(
                 source.api().name(),
                 source.account(),
                 source.region(),
-                source instanceof InQueue ? names.name(source) : null,
+                source instanceof InQueue ? names.displayName(source) : null,
                 source instanceof InQueue in ? in.queue().key().name() : null,
                 consumerGroups.size() == 1 ? consumerGroups.get(0) : null,
                 consumerGroups.size() > 1 ? consumerGroups : null,

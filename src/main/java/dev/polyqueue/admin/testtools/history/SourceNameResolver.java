@@ -49,6 +49,14 @@ public final class SourceNameResolver {
         this.senders = senders.stream().collect(Collectors.toMap(PushSender::provider, sender -> sender));
     }
 
+    /**
+     * The name to show. It differs from {@link #name} only for the dead letters of one of several consumer groups:
+     * {@code billing-dlq} instead of {@code orders-dlq}, which stands for those of all groups.
+     */
+    public String displayName(EventSource source) {
+        return source instanceof InQueue in && in.isDeadLetterGroup() ? ownDeadLetterQueue(in) : name(source);
+    }
+
     /** The name of the queue or the topic, or the phone number. */
     public String name(EventSource source) {
         if (source instanceof ToPhone to) {
@@ -68,7 +76,15 @@ public final class SourceNameResolver {
     public String deadLetterQueue(InQueue source) {
         Redrive redrive = source.queue().settings().redrive();
         String other = redrive == null ? null : redrive.deadLetterQueue();
-        return other != null ? other : name(source) + DEAD_LETTERS;
+        return other != null ? other : ownDeadLetterQueue(source);
+    }
+
+    private String ownDeadLetterQueue(InQueue source) {
+        return source.consumerGroups().size() == 1
+                ? apis.of(source.queue())
+                        .deadLetterQueueName(
+                                source.queue(), source.consumerGroups().get(0))
+                : apis.queueName(source.queue()) + DEAD_LETTERS;
     }
 
     private static String suffix(InQueue source) {
@@ -167,10 +183,7 @@ public final class SourceNameResolver {
     }
 
     private static Stream<ConsumerGroup> owners(InQueue source) {
-        return source.consumerGroups().stream()
-                .map(consumerGroup -> Optional.ofNullable(consumerGroup.deadLettersOf())
-                        .flatMap(source.queue()::consumerGroup)
-                        .orElse(consumerGroup));
+        return source.consumerGroups().stream().map(source.queue()::ownerOf);
     }
 
     /** The readable names of the source's subscriptions. */
@@ -308,8 +321,8 @@ public final class SourceNameResolver {
     }
 
     /**
-     * A label for failure messages, such as "orders", "orders (consumer group billing)" or "topic news (subscription
-     * mail)".
+     * A label for failure messages, such as "orders", "orders (consumer group billing)", "billing-dlq" or "topic news
+     * (subscription mail)".
      */
     public String label(EventSource source) {
         if (source instanceof ToPhone to) {
@@ -319,8 +332,9 @@ public final class SourceNameResolver {
             return "topic " + name(in)
                     + (in.subscriptions().size() == 1 ? inBrackets("subscription", subscriptions(in)) : "");
         }
-        boolean hasSeveral = ((InQueue) source).queue().consumerGroups().size() > 1;
-        return name(source) + (hasSeveral ? inBrackets("consumer group", consumerGroups(source)) : "");
+        InQueue in = (InQueue) source;
+        boolean namesGroup = in.queue().consumerGroups().size() > 1 && !in.isDeadLetterGroup();
+        return displayName(in) + (namesGroup ? inBrackets("consumer group", consumerGroups(in)) : "");
     }
 
     private static String inBrackets(String kind, List<String> names) {

@@ -106,6 +106,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                         : entries.failures().get(0);
         String message = error == null ? null : Redaction.message(error);
         String queue = Redaction.name(call.knownQueueName());
+        String shownQueue = Redaction.name(call.shownQueueName());
         String consumerGroup = Redaction.name(call.consumerGroupName());
         String topic = Redaction.name(call.topicName());
         Instant time = Instant.ofEpochMilli(clocks.now(account));
@@ -118,6 +119,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
                     account,
                     call.api().name(),
                     Objects.requireNonNullElse(call.action(), UNKNOWN_ACTION),
+                    shownQueue,
                     queue,
                     consumerGroup,
                     call.isOnPlainQueue(),
@@ -257,7 +259,7 @@ public final class RequestJournal implements CallListener, AccountState, ServerS
             Set<String> accounts, Predicate<String> queues, Predicate<String> topics, long after) {
         SortedSet<String> others = new TreeSet<>();
         log.forEach(after, (request, owner) -> {
-            if (request.queue() != null && queues.test(request.queue())
+            if (request.plainName() != null && queues.test(request.plainName())
                     || request.topic() != null && topics.test(request.topic())) {
                 others.add(owner);
             }

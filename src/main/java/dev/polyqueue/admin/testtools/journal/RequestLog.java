@@ -44,7 +44,7 @@ final class RequestLog {
             @Nullable String queue,
             @Nullable String consumerGroup) {
         static QueueName of(RequestView request) {
-            return new QueueName(request.account(), request.api(), request.queue(), request.consumerGroup());
+            return new QueueName(request.account(), request.api(), request.plainName(), request.consumerGroup());
         }
     }
 

@@ -7,6 +7,7 @@ import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.engine.queue.Api;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param api {@code SQS}, {@code SNS} (also for STS), {@code OCI} or {@code MNS}
  * @param action {@code unknown} if the API has no such action, or rejected the request before reading it
  * @param queue the name in the request, whether or not the queue exists. For OCI, the display name if the queue was
- *     found, otherwise the OCID
+ *     found, otherwise the OCID. A dead-letter queue has the same name as in events, such as {@code billing-dlq}
+ * @param plainName the name by which filters and faults match the queue, such as {@code orders-dlq}
  * @param consumerGroup in OCI, the display name of the consumer group that the request addresses, or its OCID if it was
  *     not found
- * @param plainQueue whether the queue has no consumer groups, so that texts need not name its implicit primary group
+ * @param plainQueue whether the queue has only one consumer group, so that texts need not name it
  * @param caller the client's IP address and port
  * @param status the HTTP status; 0 if there was no response
  * @param error the error code of the request, or of its first failed entry
@@ -44,6 +46,7 @@ public record RequestView(
         String api,
         String action,
         @Nullable String queue,
+        @JsonIgnore @Nullable String plainName,
         @Nullable String consumerGroup,
         @JsonIgnore boolean plainQueue,
         @Nullable String topic,
@@ -87,6 +90,7 @@ public record RequestView(
                 api,
                 action,
                 queue,
+                plainName,
                 consumerGroup,
                 plainQueue,
                 topic,
@@ -106,7 +110,9 @@ public record RequestView(
     public String subject() {
         return (action.equals(RequestJournal.UNKNOWN_ACTION) ? "Unknown " + api + " action" : action)
                 + (queue != null ? " on " + queue : topic != null ? " on the topic " + topic : "")
-                + (consumerGroup == null || plainQueue ? "" : " (consumer group " + consumerGroup + ")");
+                + (consumerGroup == null || plainQueue || !Objects.equals(queue, plainName)
+                        ? ""
+                        : " (consumer group " + consumerGroup + ")");
     }
 
     /** One line for a failure message, such as {@code DeleteMessageBatch on orders: 1 of 3 entries failed with ...}. */

@@ -76,6 +76,11 @@ public record OciQueue(Queue engineQueue) implements OciResource {
         return capabilities().contains(QueueCapability.CONSUMER_GROUPS);
     }
 
+    /** Whether texts must name a consumer group to tell it from the others. */
+    public boolean hasSeveralGroups() {
+        return engineQueue().consumerGroups().size() > 1;
+    }
+
     /** The consumer groups that are not deleted, the primary one first; none if the queue lacks the capability. */
     public List<OciConsumerGroup> consumerGroups(long now) {
         return allConsumerGroups().stream()

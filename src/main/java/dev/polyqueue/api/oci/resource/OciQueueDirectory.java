@@ -70,7 +70,7 @@ public class OciQueueDirectory {
                         .flatMap(found -> new OciQueue(found).findConsumerGroup(consumerGroupId, now(queue))))
                 .orElseThrow(() -> OciErrors.notFound("consumer group " + consumerGroupId));
         caller.recordConsumerGroup(
-                consumerGroup.displayName(), consumerGroup.queue().supportsConsumerGroups());
+                consumerGroup.displayName(), consumerGroup.queue().hasSeveralGroups());
         return consumerGroup;
     }
 
@@ -125,7 +125,7 @@ public class OciQueueDirectory {
             Optional<OciConsumerGroup> found, String id, OciCaller caller) {
         OciConsumerGroup consumerGroup = found.orElseThrow(() -> OciErrors.notFound("consumer group " + id));
         caller.recordConsumerGroup(
-                consumerGroup.displayName(), consumerGroup.queue().supportsConsumerGroups());
+                consumerGroup.displayName(), consumerGroup.queue().hasSeveralGroups());
         caller.checkMayUseQueue(consumerGroup.queue().displayName());
         return consumerGroup;
     }

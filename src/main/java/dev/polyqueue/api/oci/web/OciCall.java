@@ -153,7 +153,7 @@ final class OciCall extends ApiCall implements OciCaller {
             group = queue.flatMap(found -> directory.findConsumerGroupOf(found, consumerGroupId()));
         }
         group.ifPresent(
-                found -> recordConsumerGroup(found.displayName(), found.queue().supportsConsumerGroups()));
+                found -> recordConsumerGroup(found.displayName(), found.queue().hasSeveralGroups()));
         return queue.map(OciQueue::displayName).orElse(null);
     }
 
@@ -162,9 +162,9 @@ final class OciCall extends ApiCall implements OciCaller {
     }
 
     @Override
-    public void recordConsumerGroup(String displayName, boolean queueSupportsGroups) {
+    public void recordConsumerGroup(String displayName, boolean isOneOfSeveral) {
         consumerGroup = displayName;
-        plainQueue = !queueSupportsGroups;
+        plainQueue = !isOneOfSeveral;
     }
 
     @Override
@@ -191,6 +191,16 @@ final class OciCall extends ApiCall implements OciCaller {
             return id;
         }
         return id != null && id.endsWith(Ocid.DEAD_LETTERS) ? name + Ocid.DEAD_LETTERS : name;
+    }
+
+    @Override
+    public @Nullable String shownQueueName() {
+        String group = consumerGroup;
+        return group != null
+                        && !plainQueue
+                        && pathVariables().getOrDefault("queueId", "").endsWith(Ocid.DEAD_LETTERS)
+                ? group + Ocid.DEAD_LETTERS
+                : knownQueueName();
     }
 
     /** Also records the queue's name, since every operation on a queue calls this. */

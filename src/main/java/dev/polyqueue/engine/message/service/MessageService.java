@@ -127,7 +127,7 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
         List<RoutedMessage> routed = new ArrayList<>();
         for (SendRequest request : requests) {
             for (NewMessage message : request.messages()) {
-                routed.add(new RoutedMessage(request.queue(), message, recipients.of(request.queue(), message)));
+                routed.add(recipients.route(request, message));
             }
         }
         return store.send(targets, routed, joint, sent -> reportSent(requests, routed, sent))

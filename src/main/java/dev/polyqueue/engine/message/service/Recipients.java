@@ -2,6 +2,7 @@ package dev.polyqueue.engine.message.service;
 
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.NewMessage;
+import dev.polyqueue.engine.message.RoutedMessage;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
@@ -19,6 +20,13 @@ final class Recipients {
     Recipients(List<AttributeFilter.Language> languages) {
         this.languages = languages.stream()
                 .collect(Collectors.toUnmodifiableMap(AttributeFilter.Language::provider, language -> language));
+    }
+
+    RoutedMessage route(SendRequest request, NewMessage message) {
+        ConsumerGroup only = request.recipient();
+        return only == null
+                ? new RoutedMessage(request.queue(), message, of(request.queue(), message))
+                : new RoutedMessage(request.queue(), message, List.of(only), true);
     }
 
     /** The enabled consumer groups whose filter selects the message, in the order of the queue's consumer groups. */

@@ -80,6 +80,7 @@ class RequestLogTest {
                         "SQS",
                         "ReceiveMessage",
                         queue,
+                        queue,
                         null,
                         false,
                         null,
