@@ -674,7 +674,7 @@ paths:
       - Messages
       summary: Lists or searches messages without receiving them
       description: |-
-        You can also select messages by a field in a JSON body, such as `body.customer.id=42`, or by a message attribute, such as `attribute.color=red` or `withoutAttribute=color`. `withoutSource=true` selects messages that were never dead-lettered. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields.
+        You can also select messages by a field in a JSON body, such as `body.customer.id=42`, or by a message attribute, such as `attribute.color=red` or `withoutAttribute=color`. `withoutSource=true` selects messages that were never dead-lettered, and `cause=lateDelete` selects dead letters by the kind of their cause, or with `none` all others. Text and field searches also look inside Base64, JSON nested in a string, and SNS, MNS, CloudEvents and Celery envelopes. `field=customer.id,total` returns the values of up to 10 fields.
 
         If there are up to 10,000 messages, they are sorted by the time they were sent. If there are more, they are listed by priority or channel, and then by when they become visible. FIFO queues are listed by message group.
 
@@ -1686,7 +1686,7 @@ paths:
       tags:
       - Messages
       summary: Counts dead letters by source and cause
-      description: "Each request spends up to a quarter of a second counting. As long as the response includes `next`, repeat the request with that value as `after`, and add up the counts. To redrive the counted messages, use `createTask` with `source` and `attribute.<name>`."
+      description: "Each request spends up to a quarter of a second counting. As long as the response includes `next`, repeat the request with that value as `after`, and add up the counts. To redrive the counted messages, use `createTask` with `source`, `cause` and `attribute.<name>`."
       operationId: countDeadLetters
       parameters:
       - name: queue
@@ -1734,7 +1734,7 @@ paths:
           - "null"
       - name: by
         in: query
-        description: "The name of the attribute that holds the cause. By default, messages are counted by source only"
+        description: "The name of an attribute to count by as well, such as one that holds an error type"
         required: false
         schema:
           type:
@@ -2987,6 +2987,27 @@ components:
       required:
       - enabled
       - name
+    DeadLetterCause:
+      type: object
+      description: "Why a message became a dead letter, as far as this server knows."
+      properties:
+        kind:
+          type: string
+          description: "`lateDelete`: the consumer finished too late. `lateExtension`: it was still working after the visibility timeout. `released`: it released the message. `noResponse`: it did none of these. `functionFailed`: a trigger's function failed. `pushFailed`: a topic could not deliver the message. `unknown`: the history is off or incomplete"
+          enum:
+          - lateDelete
+          - lateExtension
+          - released
+          - noResponse
+          - functionFailed
+          - pushFailed
+          - unknown
+        explanation:
+          type: string
+          description: "The evidence, such as the function's error"
+      required:
+      - explanation
+      - kind
     DeadLetterCounts:
       type: object
       description: The counts for one page of messages. Add up the pages to get the totals.
@@ -3014,11 +3035,14 @@ components:
       - read
     DeadLetterKind:
       type: object
-      description: The dead letters with the same source and attribute value.
+      description: "The dead letters with the same source, kind of cause and attribute value."
       properties:
         source:
           type: string
           description: The queue that they were dead-lettered from; absent if they were sent directly to this queue
+        cause:
+          $ref: "#/components/schemas/DeadLetterCause"
+          description: The cause of one of them; absent if they are not known to be dead letters
         value:
           type: string
           description: The value of the attribute; absent if they do not have the attribute
@@ -3174,7 +3198,7 @@ components:
           description: Its position in the sequence of all events and requests
         type:
           type: string
-          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time
@@ -3251,7 +3275,7 @@ components:
           description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (up to ten of them), why a `dropped` message reached no consumer group or function, or why enabled groups skipped a `sent` message"
+          description: "How late a consumer was, why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (up to ten of them), why a `dropped` message reached no consumer group or function, or why enabled groups skipped a `sent` message"
         reasons:
           type: array
           description: "The same explanation as a list, if more than one consumer group or subscription skipped the message"
@@ -3629,6 +3653,9 @@ components:
           description: "The message's events; absent in a list, or if the test tools are off"
           items:
             $ref: "#/components/schemas/EventView"
+        cause:
+          $ref: "#/components/schemas/DeadLetterCause"
+          description: "Why it is a dead letter; absent in a list, or if it is not known to be one"
       required:
       - id
       - key
@@ -3805,6 +3832,10 @@ components:
           type: integer
           format: int64
           description: How many were deleted since then
+        deletedLate:
+          type: integer
+          format: int64
+          description: "How many deletes since then provably came after the visibility timeout, whether or not they were accepted"
         secondsSincePoll:
           type: integer
           format: int64
@@ -3862,6 +3893,9 @@ components:
           description: The event source mappings that invoke Lambda functions with its messages
           items:
             $ref: "#/components/schemas/MappingView"
+        subscriptionDeadLetters:
+          type: boolean
+          description: Whether a subscription uses it as its dead-letter queue
         messageFields:
           type: array
           description: The message fields that the queue supports besides the body and attributes
@@ -3902,6 +3936,7 @@ components:
       - created
       - delay
       - deleted
+      - deletedLate
       - dropped
       - fifo
       - groups
@@ -3918,6 +3953,7 @@ components:
       - retention
       - sent
       - sources
+      - subscriptionDeadLetters
       - tags
       - tasks
       - visibilityTimeout
@@ -4002,6 +4038,10 @@ components:
           type: integer
           format: int64
           description: How many were deleted since then
+        deletedLate:
+          type: integer
+          format: int64
+          description: "How many deletes since then provably came after the visibility timeout, whether or not they were accepted"
         secondsSincePoll:
           type: integer
           format: int64
@@ -4018,6 +4058,7 @@ components:
       - api
       - consumerGroupCount
       - deleted
+      - deletedLate
       - dropped
       - fifo
       - key

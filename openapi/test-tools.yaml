@@ -1089,7 +1089,7 @@ paths:
       tags:
       - Events
       summary: Lists an account's warnings
-      description: "Warnings cover what has happened since the last reset, such as a delivery that AWS would reject. Each is listed once. Messages that reached no consumer group, function or subscription come first, with a count and an example for up to ten queues and topics. Next come up to ten warnings about queues that a test waited on to become idle, but that had no messages or had dead letters that no check looked at. Up to ten other warnings follow, and a final line tells you if there are more."
+      description: "Warnings cover what has happened since the last reset, such as a delivery that AWS would reject. Each is listed once. Messages that reached no consumer group, function or subscription come first, with a count and an example for up to ten queues and topics. Next come up to ten queues whose consumers outlasted the visibility timeout, and up to ten warnings about queues that a test waited on to become idle, but that had no messages or had dead letters that no check looked at. Up to ten other warnings follow, and a final line tells you if there are more."
       operationId: listWarnings
       parameters:
       - name: account
@@ -1290,7 +1290,7 @@ components:
           description: Its position in the sequence of all events and requests
         type:
           type: string
-          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time
@@ -1367,7 +1367,7 @@ components:
           description: "The number of this push attempt, starting at 1"
         reason:
           type: string
-          description: "Why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (up to ten of them), why a `dropped` message reached no consumer group or function, or why enabled groups skipped a `sent` message"
+          description: "How late a consumer was, why the push or the invocation failed, why nothing was sent, why subscriptions were skipped (up to ten of them), why a `dropped` message reached no consumer group or function, or why enabled groups skipped a `sent` message"
         reasons:
           type: array
           description: "The same explanation as a list, if more than one consumer group or subscription skipped the message"

@@ -265,7 +265,12 @@ export class TaskNotice extends Component {
     const handled = done + changed + withoutSource;
     const stopped = status === 'completed' ? '' : ` Stopped with ${count(selected - handled)} remaining.`;
     const wasDeclined = status === 'cancelled' && handled === 0;
-    if (isHidden || wasDeclined || !['running', 'completed', 'cancelled', 'failed'].includes(status) || selected === 0) {
+    if (
+      isHidden ||
+      wasDeclined ||
+      !['running', 'completed', 'cancelled', 'failed'].includes(status) ||
+      selected === 0
+    ) {
       return null;
     }
     return div(

@@ -179,12 +179,20 @@ export class CausesScreen extends Component {
       { key: JSON.stringify([source, cause?.kind, value]) },
       td(
         { class: 'name' },
-        a({ class: 'row', href: address({ queue, filters }) }, source ?? (group ? recipientName(this.props.queue, this.props.group) : this.sender(cause))),
+        a(
+          { class: 'row', href: address({ queue, filters }) },
+          source ?? (group ? recipientName(this.props.queue, this.props.group) : this.sender(cause)),
+        ),
       ),
       td(
         { class: 'cause' },
         cause && CAUSES[cause.kind][0],
-        cause && p({ class: 'note', dir: 'auto' }, number > 1 && cause.kind !== 'unknown' && 'For example: ', cause.explanation),
+        cause &&
+          p(
+            { class: 'note', dir: 'auto' },
+            number > 1 && cause.kind !== 'unknown' && 'For example: ',
+            cause.explanation,
+          ),
       ),
       name && td({ dir: 'auto' }, value ?? span({ class: 'note' }, 'none')),
       td({ class: 'number' }, count(number)),

@@ -484,7 +484,8 @@ export class MessageList extends Component {
     const { messages, searching, done, problem } = this.state;
     const isComplete = done && !searching && !problem;
     const nothing = isComplete && messages.length === 0 && this.nothing();
-    const { state, sent, source, withoutAttribute, withoutSource, cause, by, name, value, messageGroup, columns } = filters;
+    const { state, sent, source, withoutAttribute, withoutSource, cause, by, name, value, messageGroup, columns } =
+      filters;
     this.wasEmpty ||= Boolean(nothing) && !this.isSearch() && !state;
     const isOfStoredOnly = state || sent || source || withoutAttribute || withoutSource || cause;
     return !isOfStoredOnly && isComplete && (this.wasEmpty || this.isSearch())

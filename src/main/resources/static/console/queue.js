@@ -30,7 +30,11 @@ const TABS = ['', 'visible', 'inFlight', 'delayed'];
  */
 const VIEWS = [
   ['message-groups', 'Message groups', (queue) => queue.fifo],
-  ['causes', 'Causes', (queue, group) => queue.sources.length > 0 || queue.subscriptionDeadLetters || Boolean(group.deadLettersOf)],
+  [
+    'causes',
+    'Causes',
+    (queue, group) => queue.sources.length > 0 || queue.subscriptionDeadLetters || Boolean(group.deadLettersOf),
+  ],
   ['groups', 'Consumer groups', (queue) => queue.api === 'OCI'],
   ['triggers', 'Triggers', (queue) => queue.mappings.length > 0],
   ['activity', 'Activity', () => true],

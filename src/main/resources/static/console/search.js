@@ -42,7 +42,18 @@ export function criteria(
   now,
 ) {
   const text = !value ? {} : by ? name && { [`${by}.${name}`]: value } : { search: value };
-  return { state, order, group, messageGroup, source, withoutAttribute, withoutSource, cause, ...text, ...period(sent, now) };
+  return {
+    state,
+    order,
+    group,
+    messageGroup,
+    source,
+    withoutAttribute,
+    withoutSource,
+    cause,
+    ...text,
+    ...period(sent, now),
+  };
 }
 
 /**
@@ -51,7 +62,9 @@ export function criteria(
  * @param {Filters} filters
  */
 export function isSearch({ by, name, value, sent, messageGroup, source, withoutAttribute, withoutSource, cause }) {
-  return Boolean((value && (!by || name)) || sent || messageGroup || source || withoutAttribute || withoutSource || cause);
+  return Boolean(
+    (value && (!by || name)) || sent || messageGroup || source || withoutAttribute || withoutSource || cause,
+  );
 }
 
 /**
@@ -196,7 +209,8 @@ export class SearchForm extends Component {
           span(
             { key, class: 'restriction' },
             title,
-            filters[key] !== 'true' && span({ dir: 'auto' }, (key === 'cause' && CAUSES[filters.cause]?.[0]) || filters[key]),
+            filters[key] !== 'true' &&
+              span({ dir: 'auto' }, (key === 'cause' && CAUSES[filters.cause]?.[0]) || filters[key]),
             button(
               {
                 type: 'button',

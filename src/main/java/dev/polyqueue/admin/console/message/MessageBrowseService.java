@@ -3,10 +3,12 @@ package dev.polyqueue.admin.console.message;
 import dev.polyqueue.admin.console.catalog.QueueCatalog;
 import dev.polyqueue.admin.console.catalog.QueueReference;
 import dev.polyqueue.admin.testtools.history.DeadLetterCause;
+import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.MessageHistory;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.message.Message;
 import dev.polyqueue.engine.message.search.FoundMessage;
 import dev.polyqueue.engine.message.search.MessagePosition;
 import dev.polyqueue.engine.message.search.MessageSearchService;
@@ -16,8 +18,6 @@ import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.settings.ConditionalOnConsole;
-import dev.polyqueue.engine.message.Message;
-import dev.polyqueue.admin.testtools.history.EventType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,8 +83,10 @@ class MessageBrowseService {
             Message message = found.get().message();
             boolean mayBeDead = message.deadLetterSource() != null
                     || chosen.isDeadLetterGroup()
-                    || events != null && events.stream().anyMatch(event -> event.type().equals(EventType.PUSH_ABANDONED.label()));
-            DeadLetterCause cause = mayBeDead ? causes.in(queue, chosen).apply(message).orElse(null) : null;
+                    || events != null
+                            && events.stream().anyMatch(event -> event.type().equals(EventType.PUSH_ABANDONED.label()));
+            DeadLetterCause cause =
+                    mayBeDead ? causes.in(queue, chosen).apply(message).orElse(null) : null;
             return MessageView.complete(id, found.get(), clocks.now(queue.account()), body, events, cause);
         }
         if (events == null || events.isEmpty()) {

@@ -128,7 +128,9 @@ final class FaultyDeliveryStore implements DeliveryStore {
         return store.delete(queue, receipts, rule, UNREPORTED)
                 .thenCombine(store.delete(queue, first, ReceiptRule.ANY, UNREPORTED), (settled, others) -> {
                     List<Settled> all = IntStream.range(0, receipts.size())
-                            .mapToObj(i -> isValid.test(receipts.get(i)) && duplicates.delete(receipts.get(i)) ? Settled.DONE : settled.get(i))
+                            .mapToObj(i -> isValid.test(receipts.get(i)) && duplicates.delete(receipts.get(i))
+                                    ? Settled.DONE
+                                    : settled.get(i))
                             .toList();
                     onCommit.accept(all);
                     return all;
@@ -165,7 +167,9 @@ final class FaultyDeliveryStore implements DeliveryStore {
                 .forEach(change -> duplicates.settle(change.receipt()));
         Predicate<Receipt> isValid = validity(queue, rule);
         List<Optional<Settled>> again = changes.stream()
-                .map(change -> Optional.of(change).filter(each -> isValid.test(each.receipt())).map(duplicates::changeVisibility))
+                .map(change -> Optional.of(change)
+                        .filter(each -> isValid.test(each.receipt()))
+                        .map(duplicates::changeVisibility))
                 .toList();
         List<VisibilityChange> others = IntStream.range(0, changes.size())
                 .filter(i -> again.get(i).isEmpty())

@@ -74,7 +74,9 @@ public record DeadLetterCause(Kind kind, String explanation) {
         String received = "It was received " + FailureTexts.count(copy.receives(), "time");
         return copy.releases() > 0
                 ? new DeadLetterCause(
-                        Kind.RELEASED, received + ", and released or made visible sooner " + FailureTexts.count(copy.releases(), "time") + ".")
+                        Kind.RELEASED,
+                        received + ", and released or made visible sooner "
+                                + FailureTexts.count(copy.releases(), "time") + ".")
                 : new DeadLetterCause(Kind.NO_RESPONSE, received + ", and no consumer has deleted or released it.");
     }
 

@@ -341,7 +341,8 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
                     abandoned(
                             push,
                             why,
-                            (why.isEmpty() ? "" : why + "; ") + MessageEvent.PUSH_DEAD_LETTERED
+                            (why.isEmpty() ? "" : why + "; ")
+                                    + MessageEvent.PUSH_DEAD_LETTERED
                                     + push.subscription().definition().deadLetterQueue());
             };
         }

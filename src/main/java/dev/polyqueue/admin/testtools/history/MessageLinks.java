@@ -68,7 +68,8 @@ final class MessageLinks {
     }
 
     private static boolean isDeadLetteredPush(MessageEvent event) {
-        return event.type() == EventType.PUSH_ABANDONED && String.valueOf(event.detail()).contains(MessageEvent.PUSH_DEAD_LETTERED);
+        return event.type() == EventType.PUSH_ABANDONED
+                && String.valueOf(event.detail()).contains(MessageEvent.PUSH_DEAD_LETTERED);
     }
 
     /** Whether the next event is the message's arrival in another queue. */

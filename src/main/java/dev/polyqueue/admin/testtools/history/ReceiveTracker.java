@@ -41,7 +41,8 @@ final class ReceiveTracker {
      * @param startNanos the {@link System#nanoTime} at which it began
      * @param isReported whether a late extension has been reported already
      */
-    private record Timeout(long messageId, long until, boolean isChanged, Object clock, long startNanos, boolean isReported) {
+    private record Timeout(
+            long messageId, long until, boolean isChanged, Object clock, long startNanos, boolean isReported) {
 
         Timeout reported() {
             return new Timeout(messageId, until, isChanged, clock, startNanos, true);
@@ -70,7 +71,8 @@ final class ReceiveTracker {
     private void start(String account, Receipt receipt, long messageId, boolean isChanged) {
         open.put(
                 new Key(receipt),
-                new Timeout(messageId, receipt.visibleAt(), isChanged, clocks.setting(account), System.nanoTime(), false));
+                new Timeout(
+                        messageId, receipt.visibleAt(), isChanged, clocks.setting(account), System.nanoTime(), false));
         if (open.size() > MAX_RECEIVES) {
             open.remove(open.keySet().iterator().next());
         }
