@@ -128,7 +128,13 @@ export function actOnAll(api, action, criteria, what, started, path) {
 }
 
 /**
- * @typedef {{ perSecond: string, task?: Schemas['TaskView'], warning?: string, failure?: string, isStarted?: boolean }} AllQuestionState
+ * @typedef {{
+ *   perSecond: string,
+ *   task?: Schemas['TaskView'],
+ *   warning?: string,
+ *   failure?: string,
+ *   isStarted?: boolean,
+ * }} AllQuestionState
  */
 
 /**
