@@ -27,7 +27,7 @@ const ACTIONS = {
     name: 'Redrive',
     done: 'Returned',
     doing: 'Returning',
-    meaning: (them) => `Only the consumers there will be able to receive ${them} again.`,
+    meaning: (them) => `The consumers there will be able to receive ${them} again.`,
   },
 };
 

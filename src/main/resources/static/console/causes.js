@@ -186,7 +186,7 @@ export class CausesScreen extends Component {
       ),
       td(
         { class: 'cause' },
-        cause && CAUSES[cause.kind][0],
+        CAUSES[cause?.kind ?? 'none'][0],
         cause &&
           p(
             { class: 'note', dir: 'auto' },

@@ -30,6 +30,12 @@ const {
   textarea,
 } = tags;
 
+/** What to know before resending a dead letter, by its cause. */
+const CAUTIONS = {
+  lateDelete: 'A consumer has already finished this message, but too late. It may be processed again.',
+  pushFailed: 'The subscriber that this message was meant for will not get it. Only a new publish reaches it.',
+};
+
 /** The optional message fields besides body and attributes, by their names in requests. */
 const FIELDS = {
   messageGroup: ['Message group', 'text'],
@@ -231,6 +237,7 @@ export class ComposePanel extends Component {
         ),
         this.destination(),
         this.recipients(),
+        CAUTIONS[this.state.original?.cause?.kind] && p({ class: 'alarm' }, CAUTIONS[this.state.original.cause.kind]),
         problem && p({ class: 'alarm', role: 'alert' }, problem),
         p(
           { class: 'actions' },

@@ -115,7 +115,7 @@ export class MessagePanel extends Component {
               ]),
             ),
           ),
-        message.history?.length > 0 && section(history(message.history)),
+        message.history?.length > 0 && section(history(message.history, this.props.queue.consumerGroupCount > 1)),
       ),
       section(h2('Details'), this.facts(message, clock)),
       Object.keys(message.systemAttributes ?? {}).length > 0 &&
@@ -287,7 +287,10 @@ function momentAfter(before, time) {
     : second.toLocaleString(undefined, { day: 'numeric', month: 'short', hour: 'numeric', minute: 'numeric' });
 }
 
-function history(events) {
+/** The consumer groups that got the message, such as " (billing, review)". */
+const recipientsOf = ({ consumerGroup, consumerGroups = [consumerGroup] }) => ` (${consumerGroups.join(', ')})`;
+
+function history(events, hasGroups) {
   return [
     h2('History'),
     ol(
@@ -301,6 +304,7 @@ function history(events) {
             deadLetterQueue && ` ${deadLetterQueue}`,
             maxReceiveCount && usedReceives(events, events[i]),
             (type === 'sent' || type === 'published') && ` to ${queue ?? topic}`,
+            type === 'sent' && hasGroups && recipientsOf(events[i]),
             client && ` by ${client} `,
             visibleAt &&
               (type === 'received' || type === 'extended') &&

@@ -245,7 +245,7 @@ export class QueueScreen extends Component {
       queue.deletedLate > 0 &&
         p(
           { class: 'notice' },
-          `${count(queue.deletedLate)} late ${queue.deletedLate === 1 ? 'delete' : 'deletes'}`,
+          `At least ${count(queue.deletedLate)} late ${queue.deletedLate === 1 ? 'delete' : 'deletes'}`,
           ' since this server started.',
           ' A consumer has outlasted its visibility timeout, so messages may be processed twice.',
         ),

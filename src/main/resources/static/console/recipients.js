@@ -56,7 +56,6 @@ export function recipients(queue, group, isDirected, choose) {
         type: 'radio',
         name: 'recipients',
         checked: isDirected === value,
-        disabled: !choose && isDirected !== value,
         onChange: () => choose?.(value),
       }),
       title,
@@ -65,7 +64,7 @@ export function recipients(queue, group, isDirected, choose) {
     { class: 'destination recipients' },
     legend('Recipients'),
     choice(true, `Only ${recipientName(queue, group)}`),
-    choice(false, `Every group whose filter matches (${enabled.join(', ') || 'none is enabled'})`),
+    choose && choice(false, `Every group whose filter matches (${enabled.join(', ') || 'none is enabled'})`),
   );
 }
 

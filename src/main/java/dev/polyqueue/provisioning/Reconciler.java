@@ -153,6 +153,7 @@ public final class Reconciler {
         if (!undeclared.isEmpty()) {
             warning.accept("Some settings are still in effect although no loaded file declares them. An API call may"
                     + " have set them, or an earlier version of a file. To keep one without this warning, declare it."
+                    + " Before you remove a dead-letter policy, redrive the dead letters that you need."
                     + "\n  " + String.join("\n  ", undeclared));
         }
     }

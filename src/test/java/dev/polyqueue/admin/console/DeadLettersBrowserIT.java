@@ -121,5 +121,7 @@ class DeadLettersBrowserIT {
         pages.see(By.xpath("//article//button[.='Redrive']")).click();
         pages.seeText(warning);
         pages.press("Cancel");
+        pages.see(By.linkText("Edit and resend")).click();
+        pages.seeText("A consumer has already finished this message");
     }
 }

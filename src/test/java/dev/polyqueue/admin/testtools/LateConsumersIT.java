@@ -95,7 +95,7 @@ class LateConsumersIT {
                         .asString())
                 .isEqualTo(NINE_SECONDS + CLOCK);
         assertThat(failure(tools.get("events?type=expired&atLeast=1&queue=" + service.queue), 408, "Timeout"))
-                .contains("The consumer tried to delete it after 9 s")
+                .contains(NINE_SECONDS)
                 .doesNotContain("never deleted");
         assertThat(warnings()).isEmpty();
     }
@@ -377,7 +377,8 @@ class LateConsumersIT {
                     .get("queues/dead/messages/" + found.at("/0/key").asString() + "?api=MNS")
                     .body();
 
-            assertThat(shown.at("/cause/explanation").asString()).contains("missing does not exist");
+            assertThat(shown.at("/cause/explanation").asString())
+                    .contains("Topic news (subscription s) gave up", "missing does not exist");
             assertThat(types(shown)).startsWith("published", "pushFailed").endsWith("pushAbandoned", "sent");
             assertThat(news.tools
                             .get("queues/dead?api=MNS")

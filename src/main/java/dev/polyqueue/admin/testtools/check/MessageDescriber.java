@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -117,7 +116,7 @@ final class MessageDescriber {
     static String failure(MessageCopy copy) {
         MessageEvent failure = copy.failure();
         MessageEvent late = copy.late();
-        return (late == null ? "" : " " + StringUtils.capitalize(late.detail()) + ".")
+        return (late == null ? "" : " At least once, " + late.detail() + ".")
                 + (failure == null ? "" : " Its last failed invocation: " + failure.detail());
     }
 

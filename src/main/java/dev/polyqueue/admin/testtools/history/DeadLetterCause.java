@@ -5,6 +5,7 @@ import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -44,9 +45,11 @@ public record DeadLetterCause(Kind kind, String explanation) {
                     + " or were dropped to save memory.");
 
     /** @param departure a {@code deadLettered} or {@code pushAbandoned} event */
-    static DeadLetterCause of(MessageEvent departure) {
+    static DeadLetterCause of(MessageEvent departure, Function<EventSource, String> label) {
         if (!(departure.source() instanceof InQueue origin)) {
-            return quoting(Kind.PUSH_FAILED, departure);
+            return new DeadLetterCause(
+                    Kind.PUSH_FAILED,
+                    StringUtils.capitalize(label.apply(departure.source())) + " gave up: " + departure.detail() + ".");
         }
         return MessageCopy.in(List.of(origin), List.of(departure)).stream()
                 .map(copy -> of(

@@ -85,7 +85,8 @@ public final class MessageHistory {
     public LongFunction<Optional<DeadLetterCause>> causes(Queue queue, ConsumerGroup group) {
         MessageLinks links = new MessageLinks(history.read(Set.of(queue.account()), name -> 0), names);
         InQueue place = new InQueue(queue, group);
-        return id -> Optional.ofNullable(links.departure(place, id)).map(DeadLetterCause::of);
+        return id -> Optional.ofNullable(links.departure(place, id))
+                .map(departure -> DeadLetterCause.of(departure, names::label));
     }
 
     /**

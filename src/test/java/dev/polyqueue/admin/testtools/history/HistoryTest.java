@@ -62,7 +62,7 @@ class HistoryTest {
     void aDeadLettersCauseIsNotGuessedIfItsReceivesAreMissing() {
         recorder.deadLettered(queue, queue.primary(), queue, queue.primary(), List.of(1L), List.of(1L));
 
-        assertThat(DeadLetterCause.of(allEvents().get(0))).isEqualTo(DeadLetterCause.NOT_RECORDED);
+        assertThat(DeadLetterCause.of(allEvents().get(0), Object::toString)).isEqualTo(DeadLetterCause.NOT_RECORDED);
     }
 
     @Test
