@@ -31,7 +31,7 @@ public final class DeadLetterCauseFinder {
         this.history = history;
     }
 
-    /** Reads the history once, and returns each message's cause; empty for one that is not known to be a dead letter. */
+    /** Reads the history once, and returns each message's cause; empty if it is not known to be a dead letter. */
     Function<Message, Optional<DeadLetterCause>> in(Queue queue, ConsumerGroup group) {
         LongFunction<Optional<DeadLetterCause>> recorded =
                 history == null ? id -> Optional.empty() : history.causes(queue, group);

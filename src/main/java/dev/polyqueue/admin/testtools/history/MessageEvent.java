@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param visibleAt when the message becomes visible, in epoch milliseconds; 0 if not applicable
  * @param attempts the receive count, or the number of push attempts
  * @param detail the receiving client's address, the reason for a failed or skipped push, a failed invocation, a late
- *     consumer or a drop by a trigger's filter, or the tag of a message that {@link #isNotSelected is not selected}; otherwise null
+ *     consumer or a drop by a trigger's filter, or the tag of a message that {@link #isNotSelected is not selected};
+ *     otherwise null
  */
 public record MessageEvent(
         long number,

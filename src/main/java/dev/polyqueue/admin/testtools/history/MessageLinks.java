@@ -90,7 +90,7 @@ final class MessageLinks {
         return firstIds.getOrDefault(messageId, messageId);
     }
 
-    /** The {@code deadLettered} or {@code pushAbandoned} event that brought a message into a consumer group, or null. */
+    /** The {@code deadLettered} or {@code pushAbandoned} event that brought a message into a group, or null. */
     @Nullable
     MessageEvent departure(InQueue place, long messageId) {
         return departures.get(new Arrival(place.identity(), messageId));

@@ -35,8 +35,8 @@ public record Settlement(
     }
 
     /**
-     * Whether a message's row proves that the consumer has outlasted its visibility timeout: the time in the receipt has
-     * passed, and the message has been received again or is visible. A row that became visible before that time was
+     * Whether a message's row proves that the consumer has outlasted its visibility timeout: the time in the receipt
+     * has passed, and the message has been received again or is visible. A row that became visible before that time was
      * probably released.
      *
      * @param visibleAt the row's value before this settlement
