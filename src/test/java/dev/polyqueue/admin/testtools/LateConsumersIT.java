@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -188,8 +189,8 @@ class LateConsumersIT {
         String handle = freezeSendAndReceive(service);
         advance("2020ms");
 
-        catchThrowable(() -> change(service, handle, 10));
-        catchThrowable(() -> change(service, handle, 10));
+        ignoringRefusal(() -> change(service, handle, 10));
+        ignoringRefusal(() -> change(service, handle, 10));
 
         assertThat(late(service))
                 .containsExactly("the consumer tried to keep it hidden after 2020 ms, but the visibility timeout is"
@@ -424,7 +425,7 @@ class LateConsumersIT {
     }
 
     private String exhaust(Service service) {
-        receive(service).orElseThrow();
+        assertThat(receive(service)).isPresent();
         advance("9s");
         String last = receive(service).orElseThrow();
         advance("9s");
@@ -573,9 +574,13 @@ class LateConsumersIT {
         return handle;
     }
 
-    /** Ignores a refusal, as many consumers do. The conformance tests check the answers. */
+    /** As many consumers do. The conformance tests check the answers. */
+    private static void ignoringRefusal(ThrowingCallable request) {
+        var unused = catchThrowable(request);
+    }
+
     private void delete(Service service, String handle) {
-        catchThrowable(() -> {
+        ignoringRefusal(() -> {
             switch (service) {
                 case SQS, FIFO ->
                     tools.sqs.deleteMessage(
