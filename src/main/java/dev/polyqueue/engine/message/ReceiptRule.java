@@ -18,4 +18,9 @@ public enum ReceiptRule {
     public boolean needsInFlight() {
         return this == IN_FLIGHT || this == ONCE;
     }
+
+    /** Whether a receipt has ended with its visibility timeout, at a time in epoch milliseconds. */
+    public boolean hasExpired(Receipt receipt, long now) {
+        return needsInFlight() && receipt.visibleAt() <= now;
+    }
 }

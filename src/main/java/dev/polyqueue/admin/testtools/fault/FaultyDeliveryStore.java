@@ -188,7 +188,7 @@ final class FaultyDeliveryStore implements DeliveryStore {
     /** A duplicate's receipt expires like any other. The store then refuses it. */
     private Predicate<Receipt> validity(Queue queue, ReceiptRule rule) {
         long now = clocks.now(queue.account());
-        return receipt -> !rule.needsInFlight() || receipt.visibleAt() > now;
+        return receipt -> !rule.hasExpired(receipt, now);
     }
 
     /** Fills the gaps in the duplicates' results with the store's results, in order. */

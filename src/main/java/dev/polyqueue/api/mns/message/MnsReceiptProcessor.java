@@ -97,7 +97,7 @@ class MnsReceiptProcessor {
         return first.thenCompose(settled -> {
             List<Integer> failed = IntStream.range(0, settled.size())
                     .filter(i -> settled.get(i).outcome() != Outcome.DONE)
-                    .filter(i -> receipt.apply(items.get(i)).visibleAt() > now)
+                    .filter(i -> !ReceiptRule.ONCE.hasExpired(receipt.apply(items.get(i)), now))
                     .boxed()
                     .toList();
             if (failed.isEmpty()) {
