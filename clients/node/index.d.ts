@@ -28,8 +28,11 @@ export class CheckFailed extends Error {}
 export type Duration = string;
 
 export interface AccountOptions {
-  /** A queue file, or a CloudFormation or SAM template: a path relative to the working directory, or a file URL. */
-  queues?: string | { readonly href: string };
+  /**
+   * A queue file, a CloudFormation or SAM template, a cdk.out directory, or a list of them. Each is a path relative to
+   * the working directory, or a file URL.
+   */
+  queues?: string | { readonly href: string } | ReadonlyArray<string | { readonly href: string }>;
   /** Values for the template's parameters and imports, such as { Stage: 'test' }. */
   parameters?: Readonly<Record<string, string>>;
   /**

@@ -262,8 +262,8 @@ CREATE TABLE account_attributes (
 -- Accounts that a test has created, or has declared queues in.
 CREATE TABLE test_account (
     account            text    PRIMARY KEY,         -- 12 digits, or 'default' for every API's default account
-    queues             text    NOT NULL,            -- the text of a queue file
-    template_resources text    NOT NULL DEFAULT '[]', -- if that came from a template, its logical IDs and environments
+    queues             text    NOT NULL,            -- the texts of its queue files, as a JSON array
+    template_resources text    NOT NULL DEFAULT '[]', -- if it has templates, their logical IDs and environments
     temporary          boolean NOT NULL,            -- whether the account is deleted when nobody uses it
     used_at            bigint  NOT NULL             -- in real time
 );

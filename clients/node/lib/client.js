@@ -2,7 +2,7 @@
 // An account's test tools, documented in index.d.ts. The server does the work and writes the messages, so that all
 // clients behave alike.
 
-const { mkdtempSync, readFileSync, rmSync, writeFileSync } = require('node:fs');
+const { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join } = require('node:path');
 const { URL, URLSearchParams, fileURLToPath } = require('node:url');
@@ -71,9 +71,9 @@ class Polyqueue {
     if (![undefined, ...ACCOUNT_MODES].includes(account))
       throw new TypeError(`account must be one of ${ACCOUNT_MODES.join(', ')}, not '${account}'`);
     const isDefault = account === 'default';
-    if (parameters && !queues) throw new TypeError('parameters has no effect without a template in queues');
-    const fileName = queues?.href ? fileURLToPath(queues.href) : queues;
-    const body = { queues: fileName && readFileSync(fileName, 'utf8'), fileName, parameters };
+    const files = [queues || []].flat().flatMap(readQueueFiles);
+    if (parameters && files.length === 0) throw new TypeError('parameters has no effect without a template in queues');
+    const body = { files, parameters };
     this.#connect(url ?? serverUrl());
     this.#resetTimeout = resetTimeout ?? (process.env.POLYQUEUE_RESET_TIMEOUT || '3s');
     unfinished.set(this, new Set());
@@ -319,6 +319,18 @@ function writeOciConfig({ profile, privateKey }) {
   writeFileSync(keyFile, privateKey);
   writeFileSync(join(directory, 'config'), `[DEFAULT]\n${entries.join('')}`);
   return directory;
+}
+
+/** Reads a file, or the manifest and the stacks of a cdk.out directory. */
+function readQueueFiles(location) {
+  const read = (name) => ({ name, text: readFileSync(name, 'utf8') });
+  const path = location.href ? fileURLToPath(location.href) : location;
+  if (!existsSync(join(path, 'manifest.json'))) return [read(path)];
+  const manifest = read(join(path, 'manifest.json'));
+  const stacks = Object.values(JSON.parse(manifest.text).artifacts ?? {})
+    .filter((artifact) => artifact.type === 'aws:cloudformation:stack')
+    .map((stack) => read(join(path, stack.properties.templateFile)));
+  return [manifest, ...stacks];
 }
 
 /** Returns the lines about templates that this process has not printed yet, and remembers them. */

@@ -46,3 +46,16 @@ test("a handler runs as the template's function", async (t) => {
 
   assert.deepEqual(bodies, ['42', 'ü']);
 });
+
+test('an application can be a cdk.out directory, or a list of files', (t) => {
+  const cdk = path.join(__dirname, '../../../src/test/resources/templates/cdk-app');
+  const stacks = ['Billing', 'Messaging'].map((stack) => pathToFileURL(path.join(cdk, `${stack}.template.json`)));
+  const deployment = { 'AWS::AccountId': '111122223333', 'AWS::Region': 'eu-west-1' };
+
+  for (const account of [load(t, cdk), load(t, stacks, deployment)]) {
+    assert.equal(account.environment('Biller').ORDERS_URL, account.queueUrl('Orders'));
+    assert.equal(account.environment('Biller').TOPIC_ARN, account.topicArn('events'));
+    assert.notEqual(account.queueUrl('Billing.Dead'), account.queueUrl('Messaging.Dead'));
+    assert.throws(() => account.queueUrl('Dead'), /more than one/);
+  }
+});

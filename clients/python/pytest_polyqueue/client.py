@@ -72,6 +72,20 @@ class PolyqueueWarning(UserWarning):
 _printed: set[str] = set()
 
 
+def _read_queue_files(root: Path, path: Path) -> list[dict[str, str]]:
+    """Reads a file, or the manifest and the stacks of a ``cdk.out`` directory."""
+
+    def read(name: Path) -> dict[str, str]:
+        return {"name": str(name), "text": (root / name).read_text(encoding="utf-8")}
+
+    if not (root / path).is_dir():
+        return [read(path)]
+    manifest = read(path / "manifest.json")
+    artifacts = json.loads(manifest["text"]).get("artifacts", {}).values()
+    stacks = [each for each in artifacts if each["type"] == "aws:cloudformation:stack"]
+    return [manifest, *(read(path / stack["properties"]["templateFile"]) for stack in stacks)]
+
+
 def _print_once(notes: list[str], template_warnings: list[str]) -> None:
     """Reports on a template that was loaded without the fixtures."""
     for note in notes:
@@ -92,7 +106,8 @@ class Polyqueue:
 
     Args:
         url: the server's URL. If the server requires a login, include an operator's ``name:password@``.
-        queues: the path to a queue file, or to a CloudFormation or SAM template.
+        queues: the path to a queue file, a CloudFormation or SAM template or a ``cdk.out`` directory, or a list of
+            such paths.
         parameters: values for the template's parameters and imports, such as ``{"Stage": "test"}``.
         account: pass "default" to reset and use the default accounts instead of creating a new one.
         reset_timeout: how long a reset waits for in-flight messages. Defaults to ``POLYQUEUE_RESET_TIMEOUT``, or 3
@@ -119,7 +134,7 @@ class Polyqueue:
         self,
         url: str,
         *,
-        queues: str | Path | None = None,
+        queues: str | Path | Sequence[str | Path] | None = None,
         parameters: Mapping[str, str] | None = None,
         account: Literal["default"] | None = None,
         reset_timeout: Duration | None = None,
@@ -135,9 +150,9 @@ class Polyqueue:
         self._oci_directory: tempfile.TemporaryDirectory[str] | None = None
         self._timeout = os.environ.get("POLYQUEUE_TIMEOUT") or "10s"
         self._reset_timeout = _first(reset_timeout, os.environ.get("POLYQUEUE_RESET_TIMEOUT") or "3s")
+        paths = [queues] if queues and isinstance(queues, (str, os.PathLike)) else queues or []
         body = {
-            "queues": (_root / queues).read_text(encoding="utf-8") if queues else None,
-            "fileName": str(queues) if queues else None,
+            "files": [file for path in paths for file in _read_queue_files(_root, Path(path))],
             "parameters": dict(parameters) if parameters else None,
         }
         created = self._server.call("PUT" if account else "POST", "accounts/default" if account else "accounts", body)

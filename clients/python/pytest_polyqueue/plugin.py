@@ -6,7 +6,7 @@ import os
 import shutil
 import sys
 import weakref
-from collections.abc import Callable, Generator, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -147,7 +147,11 @@ class Run:
             print(line, file=sys.stderr, flush=True)
 
     def create_account(
-        self, queues: str | Path | None = None, *, parameters: Mapping[str, str] | None = None, default: bool = False
+        self,
+        queues: str | Path | Sequence[str | Path] | None = None,
+        *,
+        parameters: Mapping[str, str] | None = None,
+        default: bool = False,
     ) -> Polyqueue:
         self._has_had_account = True
         if not queues:  # the configured parameters belong to the configured template
@@ -197,7 +201,11 @@ ACCOUNT = pytest.StashKey[Polyqueue]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addini("polyqueue_queues", "The queue file or template for the tests, relative to the root directory")
+    parser.addini(
+        "polyqueue_queues",
+        "The queue files, templates or cdk.out directory for the tests, one per line, relative to the root directory",
+        type="linelist",
+    )
     parser.addini("polyqueue_parameters", "That template's parameters and imports, such as Stage=test", type="linelist")
     parser.addini(
         "polyqueue_account",

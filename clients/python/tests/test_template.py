@@ -61,3 +61,33 @@ def test_parameters_come_from_the_settings_and_the_marker_and_the_template_is_re
     result.assert_outcomes(passed=3, warnings=1)
     result.stdout.fnmatch_lines(["*PolyqueueWarning: template.yaml:*Nightly*"])
     assert result.stdout.str().count("Polyqueue: Loaded 3 queues") == 1
+
+
+def test_an_application_can_be_a_cdk_directory_or_a_list_of_files(project):
+    shutil.copytree(Path(__file__).parents[3] / "src/test/resources/templates/cdk-app", project.path / "cdk.out")
+    project.makeini(
+        """
+        [pytest]
+        polyqueue_queues =
+            cdk.out/Billing.template.json
+            cdk.out/Messaging.template.json
+        polyqueue_parameters =
+            AWS::AccountId=111122223333
+            AWS::Region="eu-west-1"
+        """
+    )
+    project.makepyfile(
+        """
+        import pytest
+
+        def test_list(polyqueue):
+            assert polyqueue.environment("Biller")["ORDERS_URL"] == polyqueue.queue_url("Orders")
+            assert polyqueue.environment("Biller")["TOPIC_ARN"] == polyqueue.topic_arn("events")
+
+        @pytest.mark.polyqueue(queues="cdk.out")
+        def test_directory(polyqueue):
+            test_list(polyqueue)
+        """
+    )
+
+    project.runpytest_subprocess().assert_outcomes(passed=2)

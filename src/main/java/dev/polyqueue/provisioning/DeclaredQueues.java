@@ -1,5 +1,7 @@
 package dev.polyqueue.provisioning;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.topic.TopicService;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,6 +35,8 @@ public final class DeclaredQueues {
 
     private static final Logger log = LoggerFactory.getLogger(DeclaredQueues.class);
 
+    private static final int MAX_CACHED_ACCOUNTS = 200;
+
     private final List<ApiSection> apis;
     private final TemplateConverter templates;
     private final List<Value> files;
@@ -40,6 +45,9 @@ public final class DeclaredQueues {
 
     /** The queue files of the test run that currently leases this server, if it is kept between runs. */
     private volatile List<Value> leaseFiles = List.of();
+
+    /** What {@link #resourcesOfServer} has found. Replaced whenever the files change. */
+    private volatile Cache<Set<String>, List<TemplateResource>> serverResources = newCache();
 
     /** @param files the content of the server's queue files */
     DeclaredQueues(
@@ -58,13 +66,18 @@ public final class DeclaredQueues {
     /**
      * What some files declare.
      *
-     * @param templates those of the files that are templates
+     * @param files the queue files, one of which stands for all the templates
      */
-    public record Contents(List<Declarations> declarations, List<Converted> templates) {
+    public record Contents(List<Declarations> declarations, List<Converted> files) {
+
+        /** The file that the templates have become, if there are any. */
+        public List<Converted> templates() {
+            return files.stream().filter(Converted::isTemplate).toList();
+        }
 
         /** The queues, topics and functions of all templates. */
         public List<TemplateResource> resources() {
-            return templates.stream()
+            return files.stream()
                     .flatMap(template -> template.resources().stream())
                     .toList();
         }
@@ -78,11 +91,24 @@ public final class DeclaredQueues {
         return contents;
     }
 
-    /** Like {@link #ofServer}, but finds only the templates' resources, which is faster. */
-    public List<TemplateResource> resourcesOfServer(AccountMapping accounts) {
-        return convert(serverFiles(), Map.of(), accounts, new Problems()).stream()
-                .flatMap(file -> file.resources().stream())
-                .toList();
+    /**
+     * Like {@link #ofServer}, but finds only the templates' resources, and remembers them because checks need them.
+     *
+     * @param names the accounts that the mapping is for
+     */
+    public List<TemplateResource> resourcesOfServer(Set<String> names, AccountMapping accounts) {
+        return serverResources.get(
+                Set.copyOf(names),
+                absent -> templates.convert(serverFiles(), Map.of(), environment, accounts, new Problems()).stream()
+                        .flatMap(file -> file.resources().stream())
+                        .toList());
+    }
+
+    private static Cache<Set<String>, List<TemplateResource>> newCache() {
+        return Caffeine.newBuilder()
+                .maximumSize(MAX_CACHED_ACCOUNTS)
+                .softValues()
+                .build();
     }
 
     private List<Value> serverFiles() {
@@ -102,45 +128,44 @@ public final class DeclaredQueues {
             return;
         }
         Problems problems = new Problems();
-        List<Value> contents = given.stream()
-                .flatMap(file -> Stream.ofNullable(file.read(problems)))
-                .toList();
+        List<Value> contents =
+                given.stream().flatMap(file -> file.read(problems).stream()).toList();
         Contents declared = read(contents, Map.of(), AccountMapping.AS_DECLARED, problems);
         String names = given.stream().map(QueueFile::name).collect(Collectors.joining(", "));
         problems.throwIfAny(QueueFiles.SETTING, names);
         QueueFiles.apply(apis, declared, names, engine());
         leaseFiles = contents;
+        serverResources = newCache();
     }
 
     /** Forgets the files of {@link #applyLeaseFiles}, so that their queues are not created again. */
     public void forgetLeaseFiles() {
         leaseFiles = List.of();
+        serverResources = newCache();
     }
 
-    /** Reads a queue file or template from a request. */
-    public Contents of(UploadedFile file, AccountMapping accounts) {
+    /** Reads the queue files and templates of a request. The limits on their size apply to all of them together. */
+    public Contents of(Upload upload, AccountMapping accounts) {
         Problems problems = new Problems();
         Contents contents = new Contents(List.of(), List.of());
         try {
-            Value content = new YamlFile(file.name(), problems).readFromRequest(file.text());
-            contents = read(Stream.ofNullable(content).toList(), file.parameters(), accounts, problems);
+            List<Value> values = new ArrayList<>();
+            YamlFile reader = new YamlFile(Upload.UNNAMED, problems);
+            for (Upload.File file : upload.files()) {
+                reader = reader.next(file.name());
+                Stream.ofNullable(reader.readFromRequest(file.text())).forEach(values::add);
+            }
+            contents = read(values, upload.parameters(), accounts, problems);
         } catch (StackOverflowError deep) {
-            problems.add(Location.of(file.name()), "the file is nested too deeply to be read");
+            problems.add(Location.of(upload.names()), "the file is nested too deeply to be read");
         }
         throwIfAny(problems);
         return contents;
     }
 
-    private List<Converted> convert(
-            List<Value> files, Map<String, String> parameters, AccountMapping accounts, Problems problems) {
-        return files.stream()
-                .map(file -> templates.convert(file, parameters, environment, accounts, problems))
-                .toList();
-    }
-
     /** Reads queue files and runs the checks that need no database. Mistakes are added to the problems. */
     Contents read(List<Value> files, Map<String, String> parameters, AccountMapping accounts, Problems problems) {
-        List<Converted> converted = convert(files, parameters, accounts, problems);
+        List<Converted> converted = templates.convert(files, parameters, environment, accounts, problems);
         List<String> keys = apis.stream().map(ApiSection::key).toList();
         List<Section> sections = converted.stream()
                 .map(file -> new Section(file.queueFile(), "the file", keys, problems))
@@ -155,8 +180,7 @@ public final class DeclaredQueues {
                 declared.add(api.read(parts, environment, accounts, problems));
             }
         }
-        return new Contents(
-                declared, converted.stream().filter(Converted::isTemplate).toList());
+        return new Contents(declared, converted);
     }
 
     /**

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
@@ -87,12 +88,29 @@ public record QueueFile(String name, Path path, boolean optional) {
     }
 
     /**
-     * Reads the file as YAML. Returns null if it has no readable content.
+     * Reads the file as YAML, or the manifest and stacks of a {@code cdk.out} directory. Leaves out a file that has no
+     * readable content.
      *
-     * @throws dev.polyqueue.platform.settings.InvalidSettingException if the file is missing or cannot be opened
+     * @throws dev.polyqueue.platform.settings.InvalidSettingException if a file is missing or cannot be opened
      */
-    @Nullable
-    Value read(Problems problems) {
+    List<Value> read(Problems problems) {
+        Value manifest = Files.isRegularFile(path.resolve(CdkManifest.FILE))
+                ? child(CdkManifest.FILE).parse(problems)
+                : null;
+        if (manifest == null) {
+            return Stream.ofNullable(parse(problems)).toList();
+        }
+        Stream<Value> stacks = new CdkManifest(manifest)
+                .stacks()
+                .flatMap(stack -> Stream.ofNullable(child(stack.templateFile()).parse(problems)));
+        return Stream.concat(Stream.of(manifest), stacks).toList();
+    }
+
+    private QueueFile child(String file) {
+        return new QueueFile(Path.of(name).resolve(file).toString(), path.resolve(file), false);
+    }
+
+    private @Nullable Value parse(Problems problems) {
         checkExists();
         try {
             return new YamlFile(name, problems).read(Files.readString(path, StandardCharsets.UTF_8));

@@ -10,7 +10,6 @@ import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContextInitializer;
@@ -53,7 +52,7 @@ public final class QueueFiles implements ApplicationContextInitializer<GenericAp
         for (QueueFile file : QueueFile.allOf(environment)) {
             if (!file.isElasticMq()) {
                 files.add(file.name());
-                Optional.ofNullable(file.read(problems)).ifPresent(contents::add);
+                contents.addAll(file.read(problems));
             }
         }
         DeclaredQueues queues = new DeclaredQueues(apis, templates, contents, environment, context);

@@ -10,13 +10,13 @@ import org.springframework.core.env.Environment;
 public interface TemplateConverter {
 
     /**
-     * Converts a template for the account that replaces the default one, and returns any other file as it is. Mistakes
-     * are added to the problems.
+     * Converts all templates among the files into one queue file, for the account that replaces the default one, and
+     * returns the other files as they are. Mistakes are added to the problems.
      *
      * @param parameters a test's values for the template's parameters, which override those in the settings
      */
-    Converted convert(
-            Value file,
+    List<Converted> convert(
+            List<Value> files,
             Map<String, String> parameters,
             Environment environment,
             AccountMapping accounts,

@@ -116,7 +116,7 @@ final class ExtensionSamples {
         run(FirstInContext.class, SecondInContext.class);
         run(TriggeredForTheClass.class);
         run(TriggeredForATest.class);
-        run(FromTemplate.class, WithOtherParameters.class);
+        run(FromTemplate.class, WithOtherParameters.class, FromSeveralFiles.class);
         System.setProperty("aws.endpointUrlLambda", "http://lambda.example");
         run(OwnLambdaEndpoint.class);
         run(InitializedEarly.class);
@@ -563,6 +563,16 @@ final class ExtensionSamples {
         void hasAnotherContext(Polyqueue polyqueue) {
             assertThat(Map.copyOf(polyqueue.environment("Billing")))
                     .isEqualTo(Map.of("QUEUE_URL", polyqueue.queueUrl("orders-two"), "TABLE", "a=b"));
+        }
+    }
+
+    @PolyqueueTest(queues = {"templates/cdk-app", "templates/serverless.template.json"})
+    static class FromSeveralFiles {
+
+        @Test
+        void hasTheQueuesOfAllStacks(Polyqueue polyqueue) {
+            assertThat(polyqueue.environment("Biller").get("ORDERS_URL")).isEqualTo(polyqueue.queueUrl("Orders"));
+            assertThat(polyqueue.queueUrl("serverless.OrdersQueue")).isNotEqualTo(polyqueue.queueUrl("Orders"));
         }
     }
 

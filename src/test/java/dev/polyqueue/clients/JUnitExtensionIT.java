@@ -129,6 +129,7 @@ class JUnitExtensionIT {
     void aTemplateTakesParametersAndIsReportedOnce() {
         assertPassed("FromTemplate", 2);
         assertPassed("WithOtherParameters", 1);
+        assertPassed("FromSeveralFiles", 1);
         assertThat(lines("Polyqueue: Loaded 3 queues"))
                 .singleElement()
                 .asString()

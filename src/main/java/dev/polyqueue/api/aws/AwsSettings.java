@@ -10,7 +10,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -73,11 +72,12 @@ public record AwsSettings(
         }
     }
 
-    /** The template parameters by name. A value may contain spaces, because it ends only where the next pair begins. */
+    /** The template parameters by name. A value ends with its closing quote, or else where the next pair begins. */
     public Map<String, String> templateParameterValues() {
-        return Stream.of(templateParameters.strip().split("\\s+(?=" + PARAMETER + ")"))
-                .filter(pair -> !pair.isEmpty())
-                .map(pair -> pair.split("=", 2))
+        return java.util.regex.Pattern.compile("(?s)" + PARAMETER + "(\\\\?\"[^\"]*\"|.*?)(?=\\s+" + PARAMETER + "|$)")
+                .matcher(templateParameters.strip())
+                .results()
+                .map(pair -> pair.group().split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, last) -> last));
     }
 

@@ -24,7 +24,7 @@ public class TestAccountService {
     /**
      * Registers an account, or replaces its queue file.
      *
-     * @param queues the text of a queue file
+     * @param queues the texts of its queue files, as a JSON array
      * @param templateResources what tests can ask about the template that the file was converted from, in JSON
      * @param temporary whether the account is deleted once it is no longer used; ignored if it is already registered
      */

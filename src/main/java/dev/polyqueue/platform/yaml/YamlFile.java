@@ -87,6 +87,11 @@ public final class YamlFile {
 
     private long repeated;
 
+    /** What a request's files have used so far. */
+    private long requestChars;
+
+    private int requestEvents;
+
     /** The error message for each key that its mapping already had. */
     private final Map<Location, String> duplicates = new LinkedHashMap<>();
 
@@ -104,6 +109,15 @@ public final class YamlFile {
         this.secret = secret;
     }
 
+    /** A reader for the request's next file, which can use only what the earlier files have left of each limit. */
+    public YamlFile next(String nextName) {
+        YamlFile next = new YamlFile(nextName, problems, secret);
+        next.repeated = repeated;
+        next.requestChars = requestChars;
+        next.requestEvents = requestEvents;
+        return next;
+    }
+
     /**
      * Like {@link #read}, but first checks the size of the text and reserves memory, because each value takes hundreds
      * of bytes.
@@ -111,8 +125,11 @@ public final class YamlFile {
      * @throws RuntimeException as {@link TreeBudget#reserve}
      */
     public @Nullable Value readFromRequest(String text) {
-        if (text.length() > MAX_REQUEST_CHARS) {
-            problems.add(Location.of(name), "the file must not be longer than " + MAX_REQUEST_CHARS + " characters");
+        String subject = requestChars == 0 ? "the file" : "the file, together with those before it,";
+        long repeatedBefore = repeated;
+        requestChars += text.length();
+        if (requestChars > MAX_REQUEST_CHARS) {
+            problems.add(Location.of(name), subject + " must not be longer than " + MAX_REQUEST_CHARS + " characters");
             return null;
         }
         if (refusesDirective(text)) {
@@ -124,12 +141,13 @@ public final class YamlFile {
         try {
             for (Event event : new Parse(LoadSettings.builder().build()).parseString(withoutTabs(text))) {
                 depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
-                if (++events > MAX_REQUEST_EVENTS || depth > MAX_REQUEST_DEPTH) {
+                events++;
+                if (++requestEvents > MAX_REQUEST_EVENTS || depth > MAX_REQUEST_DEPTH) {
                     problems.add(
                             Location.of(name),
                             depth > MAX_REQUEST_DEPTH
                                     ? "the file is nested too deeply to be read"
-                                    : "the file has too many values");
+                                    : subject + " has too many values");
                     return null;
                 }
             }
@@ -139,7 +157,7 @@ public final class YamlFile {
         TreeBudget.reserve((long) events * NODES_PER_EVENT);
         Value document = read(text);
         if (document != null) {
-            TreeBudget.reserve(repeated / VALUE_SIZE * NODES_PER_EVENT); // for the code that follows the aliases
+            TreeBudget.reserve((repeated - repeatedBefore) / VALUE_SIZE * NODES_PER_EVENT); // to follow the aliases
         }
         return document;
     }

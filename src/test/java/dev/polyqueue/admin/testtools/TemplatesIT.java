@@ -10,6 +10,8 @@ import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -274,6 +276,102 @@ class TemplatesIT {
                 .asString();
         tools.sqs.sendMessage(invoice -> invoice.queueUrl(url).messageBody("an invoice"));
         expect("queue=" + queue.replace("Orders", "Invoices") + "&type=sent&exactly=1");
+    }
+
+    private Reply declareFiles(List<Map<String, String>> files) {
+        return tools.request(
+                "PUT", "accounts/" + tools.number, JsonMapper.shared().writeValueAsString(Map.of("files", files)));
+    }
+
+    private static Map<String, String> file(String name, String text) {
+        return Map.of("name", name, "text", text);
+    }
+
+    private static Map<String, String> synthesized(String name) throws IOException {
+        String path = "templates/cdk-app/" + name;
+        return file(path, new ClassPathResource(path).getContentAsString(StandardCharsets.UTF_8));
+    }
+
+    /** The files are the output of aws-cdk-lib, except that the manifest's report on feature flags is left out. */
+    @Test
+    void aCdkApplicationWithTwoStacksAndAnEnvironmentRuns() throws IOException {
+        JsonNode account = ok(declareFiles(List.of(
+                synthesized("Billing.template.json"),
+                synthesized("Messaging.template.json"),
+                synthesized("manifest.json"))));
+        attach("Biller");
+        String topic = ok(tools.get("functions/Biller/environment"))
+                .at("/variables/TOPIC_ARN")
+                .asString();
+
+        sns.publish(message -> message.topicArn(topic).message("an order"));
+
+        expect("queue=Orders&type=deleted&exactly=1");
+        assertThat(handler.bodies()).containsExactly("an order");
+        assertThat(account.at("/warnings")).hasSize(1);
+        assertThat(ok(tools.get("warnings")).at("/warnings")).isEmpty();
+        expect("queue=Billing.Dead&type=sent&exactly=0");
+        assertThat(tools.get("events?queue=Dead&exactly=0").toString())
+                .contains("status=400", "Billing.Dead", "Messaging.Dead");
+    }
+
+    @Test
+    void aQueueOfAnotherStackIsCreatedButNeverChanged() {
+        String template = """
+                Resources:
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties:
+                      Timeout: 90
+                      Events:
+                        A: {Type: SQS, Properties: {Queue: !Sub 'arn:aws:sqs:us-east-1:${AWS::AccountId}:new'}}
+                        B: {Type: SQS, Properties: {Queue: !Sub 'arn:aws:sqs:us-east-1:${AWS::AccountId}:old'}}
+                        C: {Type: SQS, Properties: {Queue: !Sub 'arn:aws:sqs:us-east-1:${AWS::AccountId}:own'}}
+                """;
+        tools.sqs.createQueue(
+                queue -> queue.queueName("old").attributesWithStrings(Map.of("VisibilityTimeout", "200")));
+
+        ok(declareFiles(List.of(
+                file("t.yaml", template), file("q.yaml", "sqs: {queues: [{name: own, VisibilityTimeout: 300}]}"))));
+
+        assertThat(List.of("new", "old", "own")).map(this::visibilityTimeout).containsExactly("90", "200", "300");
+        List.of("new", "own").forEach(name -> tools.sqs.deleteQueue(queue -> queue.queueUrl(urlOf(name))));
+        ok(tools.post("reset", ""));
+        assertThat(List.of("new", "own")).map(this::visibilityTimeout).containsExactly("90", "300");
+        assertThat(declare(template.replace("90", "250"), Map.of()).toString())
+                .contains("status=400", "Raise the VisibilityTimeout of old");
+    }
+
+    private String urlOf(String name) {
+        return tools.sqs.getQueueUrl(queue -> queue.queueName(name)).queueUrl();
+    }
+
+    private String visibilityTimeout(String name) {
+        return tools.sqs
+                .getQueueAttributes(queue -> queue.queueUrl(urlOf(name)).attributeNamesWithStrings("All"))
+                .attributesAsStrings()
+                .getOrDefault("VisibilityTimeout", "");
+    }
+
+    @Test
+    void filesShareTheLimitOnValues() {
+        String text = "Resources: {}\nMetadata: [" + "a,".repeat(30_000) + "]";
+        ok(declareFiles(List.of(file("a.yaml", text))));
+
+        assertThat(declareFiles(List.of(file("a.yaml", text), file("b.yaml", text)))
+                        .toString())
+                .contains("status=400", "b.yaml: the file, together with those before it, has too many values");
+    }
+
+    @Test
+    void anUploadedManifestReadsNoFileOnTheServer() throws IOException {
+        String path = new ClassPathResource("templates/cdk-app/manifest.json")
+                .getFile()
+                .getPath();
+
+        JsonNode account = ok(declareFiles(List.of(file(path, Files.readString(Path.of(path))))));
+
+        assertThat(account.at("/queues")).isEmpty();
     }
 
     @Test

@@ -69,7 +69,18 @@ public final class Polyqueue {
 
     /** Like {@link #createAccount(URI, String)}, with values for a template's parameters and imports. */
     public static Polyqueue createAccount(URI server, String template, Map<String, String> parameters) {
-        return createAccount(server, new QueueFile(null, template, parameters), TestSettings.resetTimeout());
+        return createAccount(server, QueueFile.ofText(template, parameters), TestSettings.resetTimeout());
+    }
+
+    /**
+     * Like {@link #createAccount(URI, String, Map)}, for an application with several files.
+     *
+     * @param files queue files, templates, or a {@code cdk.out} directory
+     */
+    public static Polyqueue createAccount(URI server, List<Path> files, Map<String, String> parameters) {
+        List<String> names = files.stream().map(Path::toString).toList();
+        return createAccount(
+                server, QueueFile.read(names, QueueFile::readFile, parameters), TestSettings.resetTimeout());
     }
 
     static Polyqueue createAccount(URI server, QueueFile queues, String resetTimeout) {

@@ -50,10 +50,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 public @interface PolyqueueTest {
 
     /**
-     * The queue file, or the CloudFormation or SAM template, that declares the queues to create, as a class path
-     * resource or a file path.
+     * The queue files, CloudFormation or SAM templates, or {@code cdk.out} directory that declare the queues to create,
+     * as class path resources or file paths.
      */
-    String queues() default "";
+    String[] queues() default {};
 
     /** Values for the template's parameters and imports, such as {@code "Stage=test"}. */
     String[] parameters() default {};

@@ -5,13 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the settings from system properties, environment variables and the annotation. */
 final class TestSettings {
@@ -72,23 +73,17 @@ final class TestSettings {
             }
             parameters.put(parts[0].strip(), parts[1].strip());
         }
-        return new QueueFile(annotation.queues(), read(annotation.queues(), testClass), parameters);
+        List<String> names =
+                Stream.of(annotation.queues()).filter(name -> !name.isEmpty()).toList();
+        return QueueFile.read(names, name -> read(name, testClass), parameters);
     }
 
-    private static String read(String name, Class<?> testClass) {
-        if (name.isEmpty()) {
-            return "";
-        }
+    private static @Nullable String read(String name, Class<?> testClass) {
         try (InputStream resource = testClass.getResourceAsStream("/" + name.replaceFirst("^(classpath:)?/?", ""))) {
             if (resource != null) {
                 return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
             }
-            Path file = Path.of(name.replaceFirst("^classpath:", "")).toAbsolutePath();
-            if (!Files.isRegularFile(file)) {
-                throw new IllegalArgumentException(
-                        "The queue file " + name + " is neither on the class path nor at " + file);
-            }
-            return Files.readString(file);
+            return QueueFile.readFile(name.replaceFirst("^classpath:", ""));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the queue file " + name, e);
         }

@@ -69,7 +69,7 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
      * Adds a queue file, or a CloudFormation or SAM template, whose queues the server creates as it starts. To give a
      * template's parameters, add {@code withEnv("POLYQUEUE_AWS_TEMPLATE_PARAMETERS", "Stage=test Team=billing")}.
      *
-     * @param name a class path resource or a file path
+     * @param name a class path resource or a file path, which can also be a {@code cdk.out} directory
      * @throws IllegalArgumentException if there is no such file
      */
     public PolyqueueContainer withQueues(String name) {
@@ -85,7 +85,7 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
             return MountableFile.forClasspathResource(name, READABLE_BY_ALL);
         } catch (IllegalArgumentException notOnTheClassPath) {
             Path file = Path.of(name).toAbsolutePath();
-            if (!Files.isRegularFile(file)) {
+            if (!Files.isRegularFile(file) && !Files.isRegularFile(file.resolve("manifest.json"))) {
                 throw new IllegalArgumentException(
                         "The queue file " + name + " is neither on the class path nor at " + file);
             }

@@ -17,7 +17,7 @@ import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.testtools.ServerConsumers;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
-import dev.polyqueue.provisioning.UploadedFile;
+import dev.polyqueue.provisioning.Upload;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +83,7 @@ final class AccountLifecycle {
     record Declared(TestAccounts accounts, List<Converted> templates) {}
 
     /** Creates a temporary account with the queues from the server's queue files and from the given one. */
-    Declared create(UploadedFile queueFile) {
+    Declared create(Upload queueFile) {
         TestAccounts account =
                 new TestAccounts(Set.of(Long.toString(random.nextLong(FIRST_NUMBER, 10 * FIRST_NUMBER))));
         journal.reset(account.names()); // earlier requests to the default account are not this test's
@@ -99,7 +99,7 @@ final class AccountLifecycle {
     }
 
     /** Applies a queue file to existing accounts. */
-    Declared declare(TestAccounts accounts, UploadedFile queueFile) {
+    Declared declare(TestAccounts accounts, Upload queueFile) {
         return new Declared(accounts, database.call(() -> provisioner.declare(accounts, queueFile, false)));
     }
 

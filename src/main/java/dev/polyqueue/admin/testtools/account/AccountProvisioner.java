@@ -12,7 +12,7 @@ import dev.polyqueue.provisioning.DeclaredQueues;
 import dev.polyqueue.provisioning.DeclaredQueues.Contents;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.TemplateResource;
-import dev.polyqueue.provisioning.UploadedFile;
+import dev.polyqueue.provisioning.Upload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +51,7 @@ public final class AccountProvisioner {
      * @return the templates among all these files
      * @throws InvalidRequestException if the queue file is invalid
      */
-    List<Converted> declare(TestAccounts accounts, UploadedFile file, boolean temporary) {
+    List<Converted> declare(TestAccounts accounts, Upload file, boolean temporary) {
         AccountMapping mapping = accounts.isDefault() ? defaultsAmong(accounts.names()) : into(accounts.name());
         Contents own = files.of(file, (declared, isDefault) -> {
             String account = mapping.accountFor(declared, isDefault);
@@ -61,7 +61,7 @@ public final class AccountProvisioner {
             }
             return account;
         });
-        String text = queueFile(file, own);
+        String text = queueFiles(file, own);
         String resources = json(file, MAX_RESOURCES_CHARS, own.resources());
         if (temporary) {
             store.declare(
@@ -81,20 +81,24 @@ public final class AccountProvisioner {
                 .toList();
     }
 
-    /** The text to store. For a template, that is its conversion, which each reset reads much faster. */
-    private static String queueFile(UploadedFile file, Contents contents) {
-        return contents.templates().isEmpty()
-                ? file.text()
-                : json(
-                        file,
-                        YamlFile.MAX_REQUEST_CHARS,
-                        contents.templates().get(0).queueFile().plain());
+    /** The texts to store, as a JSON array. Templates are stored as their conversion, which a reset reads faster. */
+    private static String queueFiles(Upload upload, Contents contents) {
+        List<String> texts = new ArrayList<>();
+        int room = YamlFile.MAX_REQUEST_CHARS;
+        for (Converted file : contents.files()) { // the conversion is the last
+            String text = file.isTemplate()
+                    ? json(upload, room, file.queueFile().plain())
+                    : upload.textOf(file.queueFile().location().file());
+            room -= text.length();
+            texts.add(text);
+        }
+        return JsonMapper.shared().writeValueAsString(texts);
     }
 
-    private static String json(UploadedFile file, int maxChars, @Nullable Object value) {
+    private static String json(Upload file, int maxChars, @Nullable Object value) {
         String json = JsonSize.writeAtMost(maxChars, value);
         if (json == null) {
-            throw new InvalidRequestException(file.name() + " expands to too much data");
+            throw new InvalidRequestException(file.names() + " expands to too much data");
         }
         return json;
     }
@@ -105,7 +109,7 @@ public final class AccountProvisioner {
         List<TemplateResource> resources = new ArrayList<>();
         store.templateResources(accounts.name())
                 .ifPresent(json -> resources.addAll(JsonMapper.shared().readValue(json, RESOURCES)));
-        resources.addAll(files.resourcesOfServer(mapping(accounts)));
+        resources.addAll(files.resourcesOfServer(names, mapping(accounts)));
         return resources;
     }
 
@@ -141,7 +145,8 @@ public final class AccountProvisioner {
     }
 
     private List<Declarations> read(String text, AccountMapping accounts) {
-        return files.of(UploadedFile.of(text), accounts).declarations();
+        return files.of(Upload.of(JsonMapper.shared().readValue(text, String[].class)), accounts)
+                .declarations();
     }
 
     private static AccountMapping declaredFor(Set<String> accounts) {

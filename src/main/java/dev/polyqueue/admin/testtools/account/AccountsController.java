@@ -22,12 +22,13 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
-import dev.polyqueue.provisioning.UploadedFile;
+import dev.polyqueue.provisioning.Upload;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,9 @@ class AccountsController {
     /**
      * @param queues the text of a queue file, or of a CloudFormation or SAM template, in YAML or JSON
      * @param fileName what error messages call that text
-     * @param parameters values for the template's parameters and imports
+     * @param files more such files, up to 100. The templates among them are one application, and can import each
+     *     other's exports. For a {@code cdk.out} directory, send its {@code manifest.json} and its stacks' templates
+     * @param parameters values for the templates' parameters and imports
      */
     record QueueDeclaration(
             @Nullable String queues,
@@ -110,7 +113,21 @@ class AccountsController {
             @Size(max = 1_000, message = "must not be longer than {max} characters") @Nullable
             String fileName,
 
+            @Size(max = 100, message = "must not have more than {max} items") @Nullable
+            List<@NotNull @Valid DeclaredFile> files,
+
             @Nullable Map<String, @NotNull String> parameters) {}
+
+    /**
+     * A queue file, a template, or the CDK's manifest.
+     *
+     * @param name the file's path on the client, for messages and for telling stacks apart. The server never opens it
+     */
+    record DeclaredFile(
+            @NotNull @Size(max = 1_000, message = "must not be longer than {max} characters")
+            String name,
+
+            @NotNull String text) {}
 
     /**
      * An account and the credentials that select it. If keys are configured for an API, the key determines the account
@@ -120,7 +137,7 @@ class AccountsController {
      * @param region the region of its SQS queues if they share one; otherwise the default region for declared queues
      * @param accessKeyId for SQS and MNS
      * @param tenancyId for OCI Queue
-     * @param notes after a declaration, a line for each template that says what was loaded and what was skipped
+     * @param notes after a declaration, what was loaded from the templates, and what was skipped
      * @param warnings after a declaration, the templates' warnings
      */
     record AccountView(
@@ -148,7 +165,7 @@ class AccountsController {
      * @param api {@code SQS}, {@code OCI} or {@code MNS}
      * @param url only for SQS
      * @param id the OCID, only for OCI Queue
-     * @param logicalIds its logical ID in a template, with and without the CDK's hash
+     * @param logicalIds its logical ID in a template, with and without the CDK's hash and the stack's name
      * @param consumerGroups only for an OCI queue that has consumer groups
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -369,13 +386,23 @@ class AccountsController {
         return regions.size() == 1 ? regions.get(0) : apis.of(Provider.AWS).defaultRegion();
     }
 
-    private static UploadedFile queueFile(@Nullable QueueDeclaration body) {
-        return body == null || body.queues == null
-                ? UploadedFile.of("")
-                : new UploadedFile(
-                        Objects.requireNonNullElse(body.fileName, UploadedFile.UNNAMED),
-                        body.queues,
-                        Objects.requireNonNullElse(body.parameters, Map.of()));
+    private static Upload queueFile(@Nullable QueueDeclaration body) {
+        if (body == null) {
+            return Upload.of();
+        }
+        List<Upload.File> files = new ArrayList<>();
+        if (body.queues != null) {
+            files.add(new Upload.File(Objects.requireNonNullElse(body.fileName, Upload.UNNAMED), body.queues));
+        }
+        if (body.files != null) {
+            body.files.forEach(file -> files.add(new Upload.File(file.name, file.text)));
+        }
+        Upload upload = new Upload(files, Objects.requireNonNullElse(body.parameters, Map.of()));
+        if (upload.files().stream().map(Upload.File::name).distinct().count()
+                < upload.files().size()) {
+            throw new InvalidRequestException("Different files must have different names");
+        }
+        return upload;
     }
 
     private static ApiRequest wire(HttpServletRequest request) {

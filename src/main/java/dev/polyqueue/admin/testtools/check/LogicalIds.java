@@ -12,19 +12,25 @@ import org.jspecify.annotations.Nullable;
 /** Translates the logical IDs in an account's templates to physical names. */
 record LogicalIds(List<TemplateResource> resources) {
 
-    /** @throws InvalidRequestException if the ID fits several resources that differ only in the CDK's hash */
+    /** @throws InvalidRequestException if the ID fits resources of several stacks, or several of the CDK's hashes */
     Optional<TemplateResource> find(String id, Kind... kinds) {
-        List<TemplateResource> found =
-                of(kinds).filter(each -> each.aliases().contains(id)).toList();
+        List<TemplateResource> found = of(kinds)
+                .filter(each ->
+                        each.logicalId().equals(id) || each.qualifiedId().equals(id))
+                .toList();
+        if (!found.isEmpty() && found.get(0).stack().isEmpty()) {
+            return Optional.of(found.get(0)); // it has no longer ID, and a test's template comes before the server's
+        }
+        if (found.isEmpty()) {
+            found = of(kinds).filter(each -> each.aliases().contains(id)).toList();
+        }
         List<String> ids =
-                found.stream().map(TemplateResource::logicalId).distinct().toList();
-        if (ids.size() > 1 && !ids.contains(id)) {
+                found.stream().map(TemplateResource::qualifiedId).distinct().toList();
+        if (ids.size() > 1) {
             throw new InvalidRequestException(
                     id + " is short for " + FailureTexts.list(ids) + ". Use one of these logical IDs");
         }
-        return found.stream()
-                .filter(each -> ids.size() == 1 || each.logicalId().equals(id))
-                .findFirst();
+        return found.stream().findFirst();
     }
 
     /** The physical name that belongs to a logical ID. Any other text is returned as it is. */
@@ -35,8 +41,7 @@ record LogicalIds(List<TemplateResource> resources) {
 
     /** The logical IDs in their shortest form, for suggestions. */
     List<String> all(Kind kind) {
-        return of(kind).map(each -> each.aliases().get(each.aliases().size() - 1))
-                .toList();
+        return of(kind).map(TemplateResource::shortId).distinct().toList();
     }
 
     Stream<TemplateResource> of(Kind... kinds) {

@@ -5,10 +5,17 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
+import dev.polyqueue.provisioning.CdkManifest;
 import dev.polyqueue.provisioning.TemplateConverter;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -16,40 +23,95 @@ import org.springframework.core.env.Environment;
 /** Recognizes and converts CloudFormation's language, which SAM, the CDK and the Serverless Framework all use. */
 public final class CloudFormationConverter implements TemplateConverter {
 
+    /** A value in quotes, which {@code samconfig.toml} also escapes. */
+    private static final Pattern QUOTED = Pattern.compile("\\\\\"([^\"]*)\\\\\"|\"([^\"]*+)\"|'([^']*+)'");
+
     @Override
-    public Converted convert(
-            Value file,
+    public List<Converted> convert(
+            List<Value> files,
             Map<String, String> parameters,
             Environment environment,
             AccountMapping accounts,
             Problems problems) {
-        if (Stream.of("Resources", "AWSTemplateFormatVersion", "Transform").anyMatch(key -> file.at(key) != null)) {
-            AwsSettings settings = Binder.get(environment).bindOrCreate(AwsSettings.PREFIX, AwsSettings.class);
-            String account =
-                    Objects.requireNonNullElse(accounts.accountFor(settings.account(), true), settings.account());
-            Map<String, String> supplied = new HashMap<>(settings.templateParameterValues());
-            supplied.putAll(parameters);
-            int before = problems.count();
-            try {
-                Template template = new Template(file, account, settings.region(), supplied);
-                Converted converted = new Conversion(template, settings.account(), problems)
-                        .run(Location.of(file.location().file()), parameters.keySet());
-                if (problems.count() == before) {
-                    return converted;
-                }
-            } catch (TemplateException e) {
-                problems.add(e.location, e.getMessage());
-            } catch (StackOverflowError deep) {
-                problems.add(file.location(), "the template is nested too deeply to be read");
+        List<Converted> converted = new ArrayList<>();
+        List<Value> application = new ArrayList<>();
+        for (Value file : files) {
+            if (isTemplate(file) || CdkManifest.isOne(file)) {
+                application.add(file);
+            } else if (file.at("service") != null) {
+                problems.add(
+                        file.location(),
+                        "this is a Serverless Framework file. Run \"serverless package\", and use"
+                                + " .serverless/cloudformation-template-update-stack.json instead");
+            } else {
+                converted.add(Converted.unchanged(file));
             }
-        } else if (file.at("service") != null) {
-            problems.add(
-                    file.location(),
-                    "this is a Serverless Framework file. Run \"serverless package\", and use"
-                            + " .serverless/cloudformation-template-update-stack.json instead");
-        } else {
-            return Converted.unchanged(file);
         }
-        return Converted.unchanged(Value.of(file.location(), Map.of()));
+        if (!application.isEmpty()) {
+            AwsSettings settings = Binder.get(environment).bindOrCreate(AwsSettings.PREFIX, AwsSettings.class);
+            converted.add(convertTogether(application, parameters, settings, accounts, problems));
+        }
+        return converted;
+    }
+
+    private static boolean isTemplate(Value file) {
+        return Stream.of("Resources", "AWSTemplateFormatVersion", "Transform").anyMatch(key -> file.at(key) != null);
+    }
+
+    /** @param files templates, and the CDK's manifests */
+    private static Converted convertTogether(
+            List<Value> files,
+            Map<String, String> parameters,
+            AwsSettings settings,
+            AccountMapping accounts,
+            Problems problems) {
+        String account = Objects.requireNonNullElse(accounts.accountFor(settings.account(), true), settings.account());
+        Map<String, String> supplied = new HashMap<>(settings.templateParameterValues());
+        supplied.putAll(parameters);
+        supplied.replaceAll((key, value) -> unquote(value));
+        Location first = Location.of(files.get(0).location().file());
+        Findings findings = new Findings(problems);
+        int before = problems.count();
+        try {
+            Application application = new Application(
+                    first,
+                    files.stream().filter(CloudFormationConverter::isTemplate).toList(),
+                    stacks(files, findings),
+                    supplied,
+                    new Translation(account, settings.region(), settings.account()));
+            Converted converted = new Conversion(application, findings).run(parameters.keySet());
+            if (problems.count() == before) {
+                return converted;
+            }
+        } catch (TemplateException e) {
+            problems.add(e.location, e.getMessage());
+        } catch (StackOverflowError deep) {
+            problems.add(first, "the template is nested too deeply to be read");
+        }
+        return Converted.unchanged(Value.of(first, Map.of()));
+    }
+
+    /** The stacks in the manifests, by the template's file. */
+    private static Map<String, CdkManifest.Stack> stacks(List<Value> files, Findings findings) {
+        Set<String> given = files.stream()
+                .map(file -> CdkManifest.normalize(file.location().file()))
+                .collect(Collectors.toSet());
+        Map<String, CdkManifest.Stack> stacks = new HashMap<>();
+        files.stream().filter(CdkManifest::isOne).map(CdkManifest::new).forEach(manifest -> {
+            manifest.stacks()
+                    .filter(stack -> given.contains(manifest.pathOf(stack.templateFile())))
+                    .forEach(stack -> stacks.put(manifest.pathOf(stack.templateFile()), stack));
+            manifest.stageDirectories()
+                    .forEach(directory -> findings.warn(
+                            directory.location(),
+                            "stages are not loaded. To load this one, give its directory, "
+                                    + manifest.pathOf(Value.text(directory))));
+        });
+        return stacks;
+    }
+
+    private static String unquote(String value) {
+        Matcher quoted = QUOTED.matcher(value);
+        return quoted.matches() ? quoted.replaceFirst("$1$2$3") : value;
     }
 }

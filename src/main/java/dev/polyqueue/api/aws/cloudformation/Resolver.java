@@ -120,7 +120,7 @@ record Resolver(Template template, Mode mode) {
         return key.startsWith("!") ? "Fn::" + key.substring(1) : key.startsWith("Fn::") ? key : null;
     }
 
-    private static Value argumentOf(Value call) {
+    static Value argumentOf(Value call) {
         return ((Entries) call).entries().get(0).value();
     }
 
@@ -147,16 +147,19 @@ record Resolver(Template template, Mode mode) {
                 yield evaluate(arguments.get(template.condition(text(arguments.get(0)), at) ? 1 : 2));
             }
             case "Fn::ToJsonString" -> toJsonString(resolve(argument), at);
-            case "Fn::ImportValue" -> {
-                String name = text(argument);
-                yield Value.of(at, external(name, "the imported value " + name, at));
-            }
+            case "Fn::ImportValue" -> Value.of(at, importValue(text(argument), at));
             default -> {
                 template.spend(at, function);
                 throw new TemplateException(
                         Reason.MISSING, at, function + " is not supported here. Use a parameter instead");
             }
         };
+    }
+
+    /** A supplied value wins over an export. */
+    private String importValue(String name, Location at) {
+        String exported = template.supplied(name) == null ? template.application.exports.valueOf(name, mode, at) : null;
+        return exported != null ? exported : external(name, "the imported value " + name, at);
     }
 
     /** @param resolved has been charged for at its size in JSON */
@@ -300,7 +303,7 @@ record Resolver(Template template, Mode mode) {
             case "AWS::AccountId" -> Value.of(at, template.account);
             case "AWS::Region" -> Value.of(at, template.region);
             case "AWS::Partition" -> Value.of(at, template.partition);
-            case "AWS::URLSuffix" -> Value.of(at, urlSuffix());
+            case "AWS::URLSuffix" -> Value.of(at, Template.urlSuffix(template.region));
             case "AWS::StackName" -> Value.of(at, stackName());
             case "AWS::StackId" ->
                 Value.of(
@@ -312,11 +315,8 @@ record Resolver(Template template, Mode mode) {
     }
 
     private String stackName() {
-        return Objects.requireNonNullElse(template.supplied("AWS::StackName"), "stack");
-    }
-
-    private String urlSuffix() {
-        return template.partition.equals("aws-cn") ? "amazonaws.com.cn" : "amazonaws.com";
+        return Objects.requireNonNullElse(
+                template.supplied("AWS::StackName"), template.stack.isEmpty() ? "stack" : template.stack);
     }
 
     private Value parameter(String name, Value parameter, Location at) {
@@ -374,7 +374,8 @@ record Resolver(Template template, Mode mode) {
         String name = template.name(resource);
         return switch ((resource.isFunction() ? Resource.FUNCTION : resource.type()) + "." + attribute) {
             case Resource.QUEUE + ".Ref", Resource.QUEUE + ".QueueUrl" ->
-                "https://sqs.%s.%s/%s/%s".formatted(template.region, urlSuffix(), template.account, name);
+                "https://sqs.%s.%s/%s/%s"
+                        .formatted(template.region, Template.urlSuffix(template.region), template.account, name);
             case Resource.QUEUE + ".Arn" -> template.arn("sqs", name).toString();
             case Resource.TOPIC + ".Ref", Resource.TOPIC + ".TopicArn" ->
                 template.arn("sns", name).toString();
@@ -421,9 +422,9 @@ record Resolver(Template template, Mode mode) {
         try {
             String name = (String)
                     template.once("the name of " + resource.id(), at, () -> template.exact.optionalText(written));
-            return name.isEmpty() ? resource.id() : name;
+            return name.isEmpty() ? template.uniqueId(resource.id()) : name;
         } catch (TemplateException notNeeded) {
-            return resource.id();
+            return template.uniqueId(resource.id());
         }
     }
 

@@ -10,10 +10,8 @@ import java.util.regex.Pattern;
 /**
  * Finds the resources that would send to a template's queues and topics on AWS, but are not emulated. Many services can
  * do that, so any resource counts that mentions an ARN or URL of theirs, except where it only reads or grants access.
- *
- * @param queues physical names, like {@code topics}
  */
-record SourceScanner(Template template, Set<String> queues, Set<String> topics) {
+record SourceScanner(Template template, Draft draft) {
 
     private static final Pattern NEVER_SENDS = Pattern.compile(
             "AWS::(SQS|SNS|IAM|KMS|SSM|ECS|ApplicationAutoScaling)::.*|.*(Permission|Policy|Dashboard|Connector)");
@@ -23,7 +21,7 @@ record SourceScanner(Template template, Set<String> queues, Set<String> topics) 
     /** The end of an ARN, of a queue URL, or of an API Gateway integration's path. */
     private static final Pattern ADDRESS = Pattern.compile("(:sns:[\\w-]{1,63}:)?[0-9]{12}[:/]([\\w-]++(\\.fifo)?)");
 
-    void warn(Problems warnings) {
+    void warn(Findings findings) {
         for (Resource resource : template.resources.values()) {
             Set<String> targets = new TreeSet<>();
             Value properties = resource.body().at("Properties");
@@ -31,12 +29,18 @@ record SourceScanner(Template template, Set<String> queues, Set<String> topics) 
                 scan(properties, targets);
             }
             if (!targets.isEmpty() && template.mayExist(resource)) {
-                warnings.add(
-                        resource.location(),
-                        "on AWS, %s (%s) sends to %s. Polyqueue does not emulate that, so send those messages yourself"
-                                .formatted(resource.id(), resource.type(), String.join(" and ", targets)));
+                findings.warn(resource.location(), explain(resource, String.join(" and ", targets)));
             }
         }
+    }
+
+    private static String explain(Resource source, String targets) {
+        String start = "on AWS, %s (%s) sends to %s".formatted(source.id(), source.type(), targets);
+        if (source.isFunction() || source.type().equals("AWS::Lambda::EventInvokeConfig")) {
+            return start + " only after an asynchronous invocation, and Polyqueue never does. Messages from an SQS"
+                    + " trigger do not go there when they fail: for those, give their queue a RedrivePolicy";
+        }
+        return start + ". Polyqueue does not emulate that, so send those messages yourself";
     }
 
     private void scan(Value written, Set<String> targets) {
@@ -59,7 +63,7 @@ record SourceScanner(Template template, Set<String> queues, Set<String> topics) 
         } else {
             ADDRESS.matcher(Value.text(value)).results().forEach(address -> {
                 boolean isTopic = address.group(1) != null;
-                if ((isTopic ? topics : queues).contains(address.group(2))) {
+                if (isTopic ? draft.topics.containsKey(address.group(2)) : draft.queue(address.group(2)) != null) {
                     targets.add((isTopic ? "the topic " : "the queue ") + address.group(2));
                 }
             });

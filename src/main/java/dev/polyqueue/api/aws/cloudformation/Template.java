@@ -3,40 +3,50 @@ package dev.polyqueue.api.aws.cloudformation;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
 import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
-import dev.polyqueue.platform.http.TreeBudget;
 import dev.polyqueue.platform.yaml.JsonSize;
 import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.CdkManifest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A template, as if it were deployed to an account. Names and conditions are resolved when they are first needed. */
 final class Template {
 
-    /** The characters that a template may expand to, as JSON. Each value or step counts as {@link #STEP_COST}. */
-    private static final long BUDGET = 10_000_000;
-
-    private static final int STEP_COST = 100;
-
     /** The longest text that a value may have. No API accepts a longer one. */
     static final int MAX_TEXT_LENGTH = 1 << 20;
-
-    /** How many names and conditions may depend on each other in a chain. */
-    private static final int MAX_CHAIN = 50;
 
     private static final int MAX_ID_LENGTH = 255;
 
     /** The CDK ends each logical ID with a hash, which a shortened name keeps. */
     private static final int HASH_LENGTH = 8;
 
+    /** CloudFormation's limit for a stack's name. */
+    static final int MAX_STACK_LENGTH = 128;
+
+    /** How much of a stack's name goes into the name of a resource. */
+    private static final int MAX_PREFIX_LENGTH = 30;
+
+    final Application application;
+
+    /** The stack's name; empty for a single template whose stack is unknown. */
+    final String stack;
+
+    /** Where the stack is deployed. Unless that is known, it is the test's account and region. */
     final String account;
+
     final String region;
     final String partition;
     final Map<String, Resource> resources = new LinkedHashMap<>();
@@ -48,23 +58,40 @@ final class Template {
     final Resolver withStandIns = new Resolver(this, Mode.STAND_INS);
     final Resolver guessing = new Resolver(this, Mode.GUESSES);
 
+    /** The logical IDs of the resources that have left something in the queue file. */
+    final Set<String> usedIds = new HashSet<>();
+
     /** The keys of the supplied values that were asked for. */
-    final Set<String> usedKeys = new HashSet<>();
+    private final Set<String> usedKeys = new HashSet<>();
 
     private final Value document;
     private final Map<String, String> supplied;
     private final Map<String, Value> conditions;
-    private final Map<String, Object> resolved = new HashMap<>();
-    private final Set<String> resolving = new HashSet<>();
-    private long spent;
+    private final Map<Object, Object> resolved = new HashMap<>();
+    private final Set<Object> resolving = new HashSet<>();
 
-    /** @param supplied values for parameters, and for whatever else only a deployment knows */
-    Template(Value document, String account, String region, Map<String, String> supplied) {
+    /**
+     * @param synthesized what the CDK says about the stack
+     * @param supplied values for parameters, and for whatever else only a deployment knows
+     */
+    Template(
+            Application application,
+            Value document,
+            String stack,
+            CdkManifest.@Nullable Stack synthesized,
+            Map<String, String> supplied) {
+        this.application = application;
         this.document = document;
-        this.account = account;
-        this.region = region;
-        this.partition = Arn.partitionOf(region);
+        this.stack = stack;
         this.supplied = supplied;
+        Translation translation = application.translation;
+        String ownAccount = Objects.toString(synthesized == null ? null : synthesized.account(), translation.account);
+        String ownRegion = Objects.toString(synthesized == null ? null : synthesized.region(), translation.region);
+        this.account = supplied("AWS::AccountId", ownAccount, AwsSettings::isAccount, "12 digits");
+        this.region = supplied("AWS::Region", ownRegion, AwsSettings::isRegion, "a region such as eu-west-1");
+        this.partition = Arn.partitionOf(region);
+        translation.addDeployment(ownAccount, ownRegion); // the CDK has written these out, whatever a test supplies
+        translation.addDeployment(account, region);
         this.parameters = Value.members(document.at("Parameters"));
         this.conditions = Value.members(document.at("Conditions"));
         if (!(document.at("Resources") instanceof Value.Entries all)) {
@@ -105,10 +132,38 @@ final class Template {
                                         || id.startsWith("CodeDeploy")));
     }
 
+    String file() {
+        return document.location().file();
+    }
+
+    /** Whether the template's file has a path that ends like this one. */
+    boolean isAt(String path) {
+        return ("/" + CdkManifest.normalize(file())).endsWith("/" + path);
+    }
+
+    /** A value for this stack alone, such as {@code orders.Stage}, or else one for all stacks. */
     @Nullable
     String supplied(String key) {
         usedKeys.add(key);
-        return supplied.get(key);
+        return supplied.getOrDefault(stack + "." + key, supplied.get(key));
+    }
+
+    private String supplied(String key, String fallback, Predicate<String> isValid, String what) {
+        String value = Objects.requireNonNullElse(supplied(key), fallback);
+        if (!isValid.test(value)) {
+            throw invalid(Location.of(file()), key + " must be " + what + ", not " + Problems.excerpt(value));
+        }
+        return value;
+    }
+
+    /** The keys under which a supplied value means something to this template. */
+    Stream<String> knownKeys() {
+        return Stream.concat(parameters.keySet().stream(), usedKeys.stream())
+                .flatMap(key -> Stream.of(key, stack + "." + key));
+    }
+
+    static String urlSuffix(String region) {
+        return Arn.partitionOf(region).equals("aws-cn") ? "amazonaws.com.cn" : "amazonaws.com";
     }
 
     /** A property that is not resolved yet; null if it is absent. */
@@ -144,6 +199,11 @@ final class Template {
         }
     }
 
+    /** Like {@link #exists}, but false if the condition cannot be resolved. */
+    boolean mustExist(Resource resource) {
+        return Findings.attempt(() -> exists(resource)).isEmpty() && exists(resource);
+    }
+
     /** @param usedAt where an unknown name is reported */
     boolean condition(String name, Location usedAt) {
         if (name.length() > MAX_ID_LENGTH) { // SAM copies the name to each of a function's events
@@ -171,41 +231,51 @@ final class Template {
             return name;
         }
         String suffix = Boolean.parseBoolean(exact.optionalText(property(resource, fifoProperty))) ? ".fifo" : "";
-        String id = resource.id();
+        String id = uniqueId(resource.id());
         int room = maxLength - suffix.length();
         return id.length() <= room
                 ? id + suffix
                 : id.substring(0, room - HASH_LENGTH) + id.substring(id.length() - HASH_LENGTH) + suffix;
     }
 
+    /** A logical ID, with the stack's name in front if another template has the same ID. */
+    String uniqueId(String id) {
+        return application.isShared(id) ? shorten(stack, MAX_PREFIX_LENGTH) + "-" + id : id;
+    }
+
+    /** Cuts a name off, and ends it with a hash so that it still differs from others. */
+    static String shorten(String name, int maxLength) {
+        return name.length() <= maxLength
+                ? name
+                : name.substring(0, maxLength - HASH_LENGTH) + "%08x".formatted(name.hashCode());
+    }
+
     /** Remembers a result, and detects one that depends on itself. */
     Object once(String what, Location location, Supplier<Object> resolve) {
-        Object result = resolved.get(what);
+        return once(what, what, location, resolve);
+    }
+
+    /** Like {@link #once(String, Location, Supplier)}, for something that has a result for each key. */
+    Object once(Object key, String what, Location location, Supplier<Object> resolve) {
+        Object result = resolved.get(key);
         if (result != null) {
             return result;
         }
-        if (resolving.size() == MAX_CHAIN) {
-            throw invalid(location, what + " is at the end of a chain of more than " + MAX_CHAIN + " references");
-        }
-        if (!resolving.add(what)) {
+        if (!resolving.add(key)) {
             throw invalid(location, what + " depends on itself");
         }
         try {
-            result = resolve.get();
-            resolved.put(what, result);
+            result = application.budget.follow(what, location, resolve);
+            resolved.put(key, result);
             return result;
         } finally {
-            resolving.remove(what);
+            resolving.remove(key);
         }
     }
 
     /** Charges for a step and for the characters that it is about to produce. */
     void spend(Location location, long characters) {
-        spent += STEP_COST + characters;
-        if (spent > BUDGET) {
-            throw TemplateException.tooLarge(location);
-        }
-        TreeBudget.reserve(1 + characters / STEP_COST);
+        application.budget.spend(location, characters);
     }
 
     /** Charges for a step and for a text, which may end up in a JSON document. */

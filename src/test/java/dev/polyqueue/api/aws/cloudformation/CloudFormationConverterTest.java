@@ -58,7 +58,9 @@ class CloudFormationConverterTest {
     private Converted convert(String text, Map<String, String> parameters) {
         Value file = Objects.requireNonNull(new YamlFile("t.yaml", problems).read(text), problems.lines()::toString);
         return new CloudFormationConverter()
-                .convert(file, parameters, settings, (declared, isDefault) -> ACCOUNT, problems);
+                .convert(List.of(file), parameters, settings, (declared, isDefault) -> ACCOUNT, problems).stream()
+                        .findFirst()
+                        .orElse(Converted.unchanged(file));
     }
 
     private Converted load(String text) {
@@ -227,7 +229,8 @@ class CloudFormationConverterTest {
                 .satisfiesExactly(
                         rule -> assertThat(rule).contains("Rule (AWS::Events::Rule) sends to the queue q"),
                         bucket -> assertThat(bucket).contains("Bucket (AWS::S3::Bucket) sends to the queue q"),
-                        stack -> assertThat(stack).contains("Nested", "the topic T"));
+                        stack -> assertThat(stack).contains("Nested", "the topic T"),
+                        stack -> assertThat(stack).contains("the nested stack Nested is not loaded"));
         assertThat(converted.summary())
                 .startsWith("Loaded 1 queue, 1 topic from t.yaml. Skipped 1 AWS::CloudFormation::Stack, ");
     }
@@ -273,7 +276,7 @@ class CloudFormationConverterTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             Queue: !Ref Q                                  | must be the ARN of a queue
             Queue: !GetAtt Q.Arn, StartingPosition: LATEST | unknown key "StartingPosition"
-            Queue: !ImportValue orders                     | the imported value orders is unknown
+            Queue: !GetAtt Typo.Arn                        | no parameter or resource named Typo
             """)
     void anEventThatCannotBeDeployedIsRefused(String properties, String text) {
         convert("""
@@ -375,14 +378,14 @@ class CloudFormationConverterTest {
     @Test
     void warningsNotesAndReasonsAreShortenedAndCapped() {
         String missing = "!ImportValue " + "x".repeat(2_000);
-        String queue = "  Q%d: {Type: AWS::SQS::Queue, Properties: {Tags: [{Key: a, Value: " + missing + "}]}}";
+        String queue = "  Q%d: {Type: AWS::SQS::QueuePolicy, Properties: {Queues: [" + missing + "]}}";
         String other = "  R%d: {Type: " + "T".repeat(200) + "%<d}";
 
         Converted converted =
                 load(functions(1, missing) + "\n" + lines(150, queue::formatted) + "\n" + lines(100, other::formatted));
 
         assertThat(converted.warnings()).hasSize(101).allMatch(line -> line.length() < 1_100);
-        assertThat(converted.warnings().get(0)).contains("skipping a tag").endsWith("x=<value>");
+        assertThat(converted.warnings().get(0)).contains("skipping the policy").endsWith("x=<value>");
         assertThat(converted.summary()).hasSizeLessThan(9_000);
         assertThat(converted.resources().get(0).unresolved().get(TemplateResource.ALL_VARIABLES))
                 .hasSizeLessThan(1_100);

@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -41,6 +43,9 @@ public final class SqsSection implements ApiSection {
 
     private static final String KEY = "sqs";
     private static final String QUEUES = "queues";
+
+    /** Queues that belong to somebody else. They are created if nothing else declares them, and never changed. */
+    private static final String EXTERNAL_QUEUES = "externalQueues";
 
     @Override
     public String key() {
@@ -58,8 +63,14 @@ public final class SqsSection implements ApiSection {
     public Declarations read(List<Value> parts, Environment environment, AccountMapping accounts, Problems problems) {
         AwsSettings settings = Binder.get(environment).bindOrCreate(AwsSettings.PREFIX, AwsSettings.class);
         Map<QueueKey, DeclaredQueue> queues = new LinkedHashMap<>();
+        Map<QueueKey, DeclaredQueue> external = new LinkedHashMap<>();
         for (Value part : parts) {
-            for (Value value : new Section(part, KEY, List.of(QUEUES), problems).items(QUEUES)) {
+            Section section = new Section(part, KEY, List.of(QUEUES, EXTERNAL_QUEUES), problems);
+            for (Value value : section.items(EXTERNAL_QUEUES)) {
+                Stream.ofNullable(QueueReader.read(value, settings, accounts, problems))
+                        .forEach(queue -> external.putIfAbsent(queue.key(), queue));
+            }
+            for (Value value : section.items(QUEUES)) {
                 DeclaredQueue queue = QueueReader.read(value, settings, accounts, problems);
                 if (queue != null) {
                     String what = "the queue " + queue.key().name() + " in this account and region";
@@ -67,17 +78,21 @@ public final class SqsSection implements ApiSection {
                 }
             }
         }
+        external.keySet().removeAll(queues.keySet());
+        queues.putAll(external);
         References references = new References(queues);
         references.check(problems);
-        return new SqsDeclarations(references.targetsFirst(), references);
+        return new SqsDeclarations(references.targetsFirst(), references, external.keySet());
     }
 
     /**
      * The declared queues.
      *
      * @param queues ordered so that each follows the queues that it refers to
+     * @param external those that are left as they are if they exist
      */
-    private record SqsDeclarations(List<DeclaredQueue> queues, References references) implements Declarations {
+    private record SqsDeclarations(List<DeclaredQueue> queues, References references, Set<QueueKey> external)
+            implements Declarations {
 
         @Override
         public void check(EngineServices engine, Problems problems) {
@@ -85,6 +100,7 @@ public final class SqsSection implements ApiSection {
             for (DeclaredQueue queue : queues) {
                 engine.queues()
                         .find(queue.key())
+                        .filter(present -> !external.contains(queue.key()))
                         .ifPresent(present -> problems.check(queue.location(), AwsException.class, () -> {
                             Tags.added(queue.key(), present.definition(), queue.tags());
                             QueueAttributes.changed(present, present.definition(), queue.attributes());
@@ -99,7 +115,7 @@ public final class SqsSection implements ApiSection {
                 declared.keySet().retainAll(List.of(QueueAttribute.VISIBILITY_TIMEOUT));
                 return engine.queues()
                         .find(key)
-                        .filter(present -> declared.isEmpty())
+                        .filter(present -> declared.isEmpty() || external.contains(key))
                         .map(Queue::definition)
                         .orElseGet(() -> QueueAttributes.newQueue(queue.kind(), declared, Map.of()))
                         .settings()
@@ -114,7 +130,8 @@ public final class SqsSection implements ApiSection {
             }
         }
 
-        private static void apply(DeclaredQueue queue, QueueService queues, Reconciler reconciler) {
+        private void apply(DeclaredQueue queue, QueueService queues, Reconciler reconciler) {
+            boolean isExternal = external.contains(queue.key());
             Queue applied = reconciler.reconcile(
                     queue,
                     () -> queues.find(queue.key()),
@@ -122,9 +139,12 @@ public final class SqsSection implements ApiSection {
                         queue.checkDeadLetterQueue(DeadLetterCandidate.in(queues));
                         return queues.create(queue.draft());
                     },
-                    present -> change(queue, present, queues),
+                    present -> isExternal
+                            ? new Change<>(List.of(), () -> Optional.of(present))
+                            : change(queue, present, queues),
                     AwsError.SERVICE_UNAVAILABLE::exception);
-            if (applied.settings().redrive() != null
+            if (!isExternal
+                    && applied.settings().redrive() != null
                     && !queue.attributes().containsKey(QueueAttribute.REDRIVE_POLICY)) {
                 reconciler.noteUndeclared(
                         queue,

@@ -8,7 +8,7 @@ import dev.polyqueue.api.aws.lambda.poll.PollerSupervisor;
 import dev.polyqueue.api.aws.sns.conformance.Sns;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.DeclaredQueues;
-import dev.polyqueue.provisioning.UploadedFile;
+import dev.polyqueue.provisioning.Upload;
 import dev.polyqueue.security.keys.KeyRing;
 import dev.polyqueue.testing.FunctionEndpoint;
 import dev.polyqueue.testing.Slow;
@@ -216,7 +216,7 @@ class RevokedRightsIT {
         assertThat(canReceive(source)).isTrue();
 
         DeclaredQueues files = server.bean(DeclaredQueues.class);
-        files.apply(files.of(UploadedFile.of("""
+        files.apply(files.of(Upload.of("""
                 sqs:
                   queues:
                     - {name: %1$s-source, region: %2$s, deadLetterQueue: {name: %1$s-source-dead, maxReceiveCount: 1}}

@@ -1,0 +1,113 @@
+package dev.polyqueue.api.aws.cloudformation;
+
+import dev.polyqueue.api.aws.Arn;
+import dev.polyqueue.platform.yaml.Value;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Moves what templates say about their deployments' accounts and regions to the test's. Other accounts and regions stay
+ * as they are, so that a wrong one is still noticed.
+ */
+final class Translation {
+
+    private static final String IN_ARN = ":([\\w*-]{0,63}+):([0-9]{12}|\\*):";
+    private static final Pattern ADDRESS = Pattern.compile("arn:aws[a-z-]{0,20}+:(sqs|sns|lambda)" + IN_ARN);
+    private static final Pattern ANY_ARN = Pattern.compile("arn:aws[a-z-]{0,20}+:([\\w*-]{1,63}+)" + IN_ARN);
+    private static final Pattern QUEUE_URL = Pattern.compile(
+            "https?://(?:sqs\\.([\\w-]{1,63}+)|(?:([\\w-]{1,63}+)\\.)?queue)\\.amazonaws\\.com(?:\\.cn)?/([0-9]{12})/");
+
+    /** A whole value, also in a policy that is written as one text. */
+    private static final Pattern WORD = Pattern.compile("(?<![^\"])[\\w-]{1,63}+(?![^\"])");
+
+    final String account;
+    final String region;
+    private final String defaultAccount;
+
+    /** The regions that are deployed to, by account. */
+    private final Map<String, Set<String>> deployments = new HashMap<>();
+
+    private final Set<String> regions = new HashSet<>();
+
+    /** @param defaultAccount the account whose ARNs any queue file moves to the test's account */
+    Translation(String account, String region, String defaultAccount) {
+        this.account = account;
+        this.region = region;
+        this.defaultAccount = defaultAccount;
+    }
+
+    void addDeployment(String deployedAccount, String deployedRegion) {
+        if (!deployedAccount.equals(account) || !deployedRegion.equals(region)) {
+            deployments
+                    .computeIfAbsent(deployedAccount, first -> new HashSet<>())
+                    .add(deployedRegion);
+            regions.add(deployedRegion);
+        }
+    }
+
+    boolean isLocalAccount(String translated) {
+        return translated.equals(account) || translated.equals(defaultAccount);
+    }
+
+    /** Translates queue URLs, and the ARNs of queues, topics and functions. */
+    String ofAddresses(String text) {
+        return QUEUE_URL.matcher(ofArns(ADDRESS, text)).replaceAll(url -> {
+            Set<String> deployed = deployments.get(url.group(3));
+            if (deployed == null) {
+                return url.group();
+            }
+            String written = Objects.toString(url.group(1), Objects.toString(url.group(2), "us-east-1"));
+            String moved = deployed.contains(written) ? region : written;
+            return "https://sqs." + moved + "." + Template.urlSuffix(moved) + "/" + account + "/";
+        });
+    }
+
+    /** A policy also names accounts and regions by themselves, and in the ARNs of principals and sources. */
+    private String ofPolicy(String text) {
+        return WORD.matcher(ofArns(ANY_ARN, text))
+                .replaceAll(word -> deployments.containsKey(word.group())
+                        ? account
+                        : regions.contains(word.group()) ? region : word.group());
+    }
+
+    private String ofArns(Pattern arns, String text) {
+        return arns.matcher(text).replaceAll(arn -> {
+            boolean isAnyAccount = arn.group(3).equals("*");
+            Set<String> deployed = isAnyAccount ? regions : deployments.get(arn.group(3));
+            if (deployed == null) {
+                return arn.group();
+            }
+            String moved = deployed.contains(arn.group(2)) ? region : arn.group(2);
+            return new Arn(Arn.partitionOf(region), arn.group(1), moved, isAnyAccount ? "*" : account, "").toString();
+        });
+    }
+
+    Value ofQueueFile(Value file) {
+        return deployments.isEmpty() ? file : of(file, false);
+    }
+
+    private Value of(Value value, boolean isPolicy) {
+        if (value instanceof Value.Entries mapping) {
+            return new Value.Entries(
+                    value.location(),
+                    mapping.entries().stream()
+                            .map(entry -> new Value.Entry(
+                                    entry.location(),
+                                    entry.key(),
+                                    of(entry.value(), isPolicy || entry.key().equals("Policy"))))
+                            .toList());
+        }
+        if (value instanceof Value.Items list) {
+            return new Value.Items(
+                    value.location(),
+                    list.values().stream().map(item -> of(item, isPolicy)).toList());
+        }
+        String text = Value.text(value);
+        String translated = isPolicy ? ofPolicy(text) : ofAddresses(text);
+        return translated.equals(text) ? value : Value.of(value.location(), translated);
+    }
+}

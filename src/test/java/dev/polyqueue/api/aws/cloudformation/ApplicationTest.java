@@ -1,0 +1,266 @@
+package dev.polyqueue.api.aws.cloudformation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.platform.yaml.Problems;
+import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.platform.yaml.YamlFile;
+import dev.polyqueue.provisioning.TemplateConverter.Converted;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.mock.env.MockEnvironment;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Several templates, the stacks that were not given, and a deployment's account and region. */
+class ApplicationTest {
+
+    private static final String EXPORTING = """
+            Resources: {Q: {Type: AWS::SQS::Queue, Properties: {QueueName: orders}}}
+            Outputs: {Arn: {Value: !GetAtt Q.Arn, Export: {Name: orders-arn}}}
+            """;
+    private static final String CONSUMING = """
+            Resources:
+              F:
+                Type: AWS::Serverless::Function
+                Properties:
+                  Timeout: 90
+                  Environment: {Variables: {V: %s}}
+                  Events: {E: {Type: SQS, Properties: {Queue: %<s}}}
+            """;
+    private static final Map<String, String> DEPLOYMENT =
+            Map.of("AWS::AccountId", "111122223333", "AWS::Region", "eu-west-1");
+
+    private final MockEnvironment settings = new MockEnvironment();
+    private final Problems problems = new Problems();
+    private final Map<String, String> parameters = new HashMap<>();
+
+    /** The files are {@code s0/template.yaml}, {@code s1/template.yaml} and so on. */
+    private Converted convert(String... texts) {
+        List<Value> files = IntStream.range(0, texts.length)
+                .mapToObj(
+                        n -> Objects.requireNonNull(new YamlFile("s" + n + "/template.yaml", problems).read(texts[n])))
+                .toList();
+        return new CloudFormationConverter()
+                .convert(files, parameters, settings, (declared, isDefault) -> "999999999999", problems)
+                .get(0);
+    }
+
+    private Converted load(String... texts) {
+        Converted converted = convert(texts);
+        assertThat(problems.lines()).isEmpty();
+        return converted;
+    }
+
+    private static JsonNode at(Converted converted, String pointer) {
+        return JsonMapper.shared().valueToTree(converted.queueFile().plain()).at(pointer);
+    }
+
+    private static String queue(String properties) {
+        return "Resources: {Q: {Type: AWS::SQS::Queue, Properties: {" + properties + "}}}\n";
+    }
+
+    @Test
+    void exportsServeImportsInAnyOrder() {
+        String importing = CONSUMING.formatted("!ImportValue orders-arn");
+
+        assertThat(List.of(load(EXPORTING, importing), load(importing, EXPORTING)))
+                .allSatisfy(converted -> {
+                    assertThat(at(converted, "/lambda").findValuesAsString("queue"))
+                            .containsExactly("orders");
+                    assertThat(converted.warnings()).isEmpty();
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            QueueName: orders | QueueName: other   | orders-arn is already exported at s0/template.yaml:2
+            Name: orders-arn  | Name: other        | the name orders is already used at s0/template.yaml:1
+            """)
+    void twoStacksCannotShareANameOrAnExport(String first, String second, String text) {
+        convert(EXPORTING, EXPORTING.replace(first, second));
+
+        assertThat(problems.lines()).singleElement().asString().contains(text);
+    }
+
+    @Test
+    void twoStacksCannotShareAFunctionsName() {
+        String function = "Resources: {F: {Type: AWS::Lambda::Function, Properties: {FunctionName: f}}}";
+        convert(function, function);
+
+        assertThat(problems.lines()).singleElement().asString().contains("the name f is already used");
+    }
+
+    @Test
+    void aBrokenExportGetsNoStandIn() {
+        convert(EXPORTING.replace("Q.Arn", "Typo.Arn"), CONSUMING.formatted("!ImportValue orders-arn"));
+
+        assertThat(problems.lines()).singleElement().asString().contains("s0/template.yaml:2", "named Typo");
+    }
+
+    @Test
+    void stacksKeepTheirOwnResourcesNamesAndParameters() {
+        String named = queue("QueueName: !Sub '${AWS::StackName}-${P}'") + "Parameters: {P: {Type: String}}";
+        parameters.putAll(Map.of("P", "all", "s3.P", "own"));
+
+        Converted converted = load(queue(""), queue(""), named, named);
+
+        assertThat(at(converted, "/sqs").findValuesAsString("name"))
+                .containsExactly("s0-Q", "s1-Q", "s2-all", "s3-own");
+        assertThat(converted.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "!ImportValue shop:orders, imported-shop-orders",
+        "!Sub 'arn:aws:sqs:${AWS::Region}:${AWS::AccountId}:orders', orders"
+    })
+    void aQueueOfAnotherStackSuitsItsTrigger(String arn, String name) {
+        Converted converted = load(CONSUMING.formatted(arn));
+
+        assertThat(at(converted, "/sqs/externalQueues/0/VisibilityTimeout").asInt())
+                .isEqualTo(90);
+        assertThat(at(converted, "/sqs/externalQueues/0/name").asString()).isEqualTo(name);
+        assertThat(converted.resources().get(0).environment().get("V")).endsWith(":999999999999:" + name);
+        assertThat(converted.warnings()).singleElement().asString().contains(name);
+    }
+
+    @Test
+    void aParentWarnsUntilItsChildIsGiven() {
+        String parent =
+                "Resources: {C: {Type: AWS::Serverless::Application, Properties: {Location: ./s1/template.yaml}}}";
+
+        assertThat(load(parent).warnings()).singleElement().asString().contains("C is not loaded", "add its template");
+        assertThat(load(parent, EXPORTING).warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            arn:aws:sns:eu-west-1:111122223333:t               | arn:aws:sns:us-east-1:999999999999:t
+            arn:aws:lambda:eu-west-1:111122223333:function:f   | arn:aws:lambda:us-east-1:999999999999:function:f
+            https://sqs.eu-west-1.amazonaws.com/111122223333/q | https://sqs.us-east-1.amazonaws.com/999999999999/q
+            arn:aws:sns:eu-west-2:111122223333:t               | arn:aws:sns:eu-west-2:999999999999:t
+            arn:aws:sns:eu-west-1:444455556666:t               | arn:aws:sns:eu-west-1:444455556666:t
+            !Sub 'b-${AWS::AccountId}-${AWS::Region}'          | b-111122223333-eu-west-1
+            !FindInMap [M, !Ref 'AWS::AccountId', k]           | found
+            """)
+    void onlyTheDeploymentsAddressesAreTranslated(String written, String expected) {
+        parameters.putAll(DEPLOYMENT);
+
+        Converted converted = load("""
+                Mappings: {M: {'111122223333': {k: found}}}
+                Resources:
+                  F:
+                    Type: AWS::Lambda::Function
+                    Properties:
+                      Environment:
+                        Variables:
+                          V: %s
+                """.formatted(written));
+
+        assertThat(converted.resources().get(0).environment()).containsEntry("V", expected);
+    }
+
+    @Test
+    void policiesAndDeadLetterQueuesAreTranslatedAndAnotherAccountsTopicNamesTheKeys() {
+        String template = """
+                Resources:
+                  Q:
+                    Type: AWS::SQS::Queue
+                    Properties: {RedrivePolicy: {deadLetterTargetArn: 'arn:aws:sqs:eu-west-1:111122223333:dead'}}
+                  S:
+                    Type: AWS::SNS::Subscription
+                    Properties: {TopicArn: 'arn:aws:sns:eu-west-1:111122223333:t', Protocol: sqs, Endpoint: !GetAtt Q.Arn}
+                  P:
+                    Type: AWS::SQS::QueuePolicy
+                    Properties:
+                      Queues: [!Ref Q]
+                      PolicyDocument: {Statement: [{Principal: {AWS: [111122223333, 'arn:aws:iam::111122223333:root']}}]}
+                """;
+        assertThat(load(template).warnings()).singleElement().asString().contains("AWS::AccountId and AWS::Region");
+
+        parameters.putAll(DEPLOYMENT);
+        Converted converted = load(template);
+
+        assertThat(at(converted, "").toString()).doesNotContain("111122223333", "eu-west-1");
+        assertThat(at(converted, "/sqs/externalQueues/0/name").asString()).isEqualTo("dead");
+        assertThat(converted.warnings()).hasSize(2).noneMatch(line -> line.contains("AWS::AccountId"));
+    }
+
+    @Test
+    void anAccountMustBeTwelveDigits() {
+        parameters.put("AWS::AccountId", "prod");
+        convert(EXPORTING);
+
+        assertThat(problems.lines()).singleElement().asString().contains("AWS::AccountId must be 12 digits");
+    }
+
+    @Test
+    void filesShareOneBudget() {
+        String large = queue("RedrivePolicy: [" + "!Ref P,".repeat(40) + "]") + "Parameters: {P: {Type: String}}";
+        parameters.put("P", "x".repeat(100_000));
+        load(large);
+
+        convert(large, large, large);
+
+        assertThat(problems.lines().toString()).contains("expands to too much data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, depends on itself", "60, chain of more than"})
+    void importsCannotLoopOrChainWithoutEnd(int files, String text) {
+        convert(IntStream.range(0, files)
+                .mapToObj(n -> queue("QueueName: !ImportValue e" + n)
+                        + "Outputs: {O: {Value: !GetAtt Q.QueueName, Export: {Name: e%d}}}".formatted((n + 1) % files))
+                .toArray(String[]::new));
+
+        assertThat(problems.lines().toString()).contains(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"P=\"a b=c\" R=\"d\"", "P=\\\"a b=c\\\" R='d'"})
+    void quotesFromSamconfigAreRemoved(String setting) {
+        settings.setProperty("polyqueue.aws.template-parameters", setting);
+
+        Converted converted =
+                load(queue("QueueName: !Sub '${P}${R}'") + "Parameters: {P: {Type: String}, R: {Type: String}}");
+
+        assertThat(at(converted, "/sqs/queues/0/name").asString()).isEqualTo("a b=cd");
+    }
+
+    @Test
+    void skippedTagsShareOneWarning() {
+        String tagged = queue("Tags: [{Key: a, Value: !ImportValue a}, {Key: b, Value: !ImportValue b}]");
+
+        assertThat(load(tagged, tagged).warnings()).singleElement().asString().contains("skipping 4 tags", "Set a");
+    }
+
+    @Test
+    void aQueuesUrlIsNoEndpoint() {
+        convert("""
+                Resources:
+                  Q: {Type: AWS::SQS::Queue}
+                  T: {Type: AWS::SNS::Topic, Properties: {Subscription: [{Protocol: sqs, Endpoint: !Ref Q}]}}
+                """);
+
+        assertThat(problems.lines()).singleElement().asString().contains("Use !GetAtt");
+    }
+
+    @Test
+    void aFunctionsDeadLetterQueueIsOnlyForAsynchronousInvocations() {
+        Converted converted = load("""
+                Resources:
+                  Q: {Type: AWS::SQS::Queue}
+                  F: {Type: AWS::Serverless::Function, Properties: {DeadLetterQueue: {TargetArn: !GetAtt Q.Arn}}}
+                """);
+
+        assertThat(converted.warnings()).singleElement().asString().contains("only after an asynchronous invocation");
+    }
+}
