@@ -46,7 +46,9 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     private static final Duration MAX_START = Duration.ofMinutes(3);
     private static final String QUEUES = "POLYQUEUE_QUEUES";
     private static final String COMPILER_OPTION = "-XX:TieredStopAtLevel=";
-    private static final int READABLE_BY_ALL = 0644;
+
+    /** A directory can be read only with the right to execute it. */
+    private static final int READABLE_BY_ALL = 0755;
 
     private int queueFiles;
     private @Nullable Polyqueue account;
