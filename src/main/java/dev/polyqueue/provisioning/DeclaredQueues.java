@@ -108,6 +108,7 @@ public final class DeclaredQueues {
         return Caffeine.newBuilder()
                 .maximumSize(MAX_CACHED_ACCOUNTS)
                 .softValues()
+                .executor(Runnable::run)
                 .build();
     }
 
