@@ -1,9 +1,11 @@
 package dev.polyqueue.api.aws.lambda.poll;
 
+import dev.polyqueue.api.NearMiss;
 import dev.polyqueue.platform.http.JsonBody;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.commons.lang3.StringUtils;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -14,61 +16,72 @@ import tools.jackson.core.JsonToken;
  *
  * @param failed the IDs of the messages that failed; all of them if the response is invalid
  * @param reason why they failed
+ * @param misspelling such as "batch_item_failures instead of batchItemFailures"; null if no key is nearly right
  */
-record BatchResponse(Set<String> failed, String reason, boolean isValid) {
+record BatchResponse(
+        Set<String> failed,
+        String reason,
+        boolean isValid,
+        @Nullable String misspelling) {
 
     private static final String FAILURES = "batchItemFailures";
     private static final String IDENTIFIER = "itemIdentifier";
+    private static final String INVALID = "the function did not return a valid batch response: ";
     private static final int MAX_QUOTED_LENGTH = 100;
+
+    /** Fails the whole batch. */
+    static BatchResponse failure(Set<String> batch, String reason) {
+        return new BatchResponse(batch, reason, false, null);
+    }
 
     /** @param batch the IDs of the messages in the event */
     static BatchResponse read(byte[] body, Set<String> batch) {
         try (JsonParser json = JsonBody.scan(body)) {
-            Set<String> failed = readResponse(json, batch);
+            BatchResponse response = readResponse(json, batch);
             require(json.nextToken() == null, "it is not JSON");
-            return new BatchResponse(failed, "the function listed it in " + FAILURES, true);
+            return response;
         } catch (JacksonException notJson) {
-            return invalid("it is not JSON", batch);
+            return failure(batch, INVALID + "it is not JSON");
         } catch (InvalidResponseException invalid) {
-            return invalid(String.valueOf(invalid.getMessage()), batch);
+            return new BatchResponse(batch, INVALID + invalid.getMessage(), false, invalid.misspelling);
         }
     }
 
-    private static BatchResponse invalid(String why, Set<String> batch) {
-        return new BatchResponse(batch, "the function did not return a valid batch response: " + why, false);
-    }
-
-    private static Set<String> readResponse(JsonParser json, Set<String> batch) {
+    private static BatchResponse readResponse(JsonParser json, Set<String> batch) {
         Set<String> failed = new HashSet<>();
+        Key failures = new Key(FAILURES);
         JsonToken first = json.nextToken();
-        if (first == null || first == JsonToken.VALUE_NULL) {
-            return failed;
-        }
-        require(first == JsonToken.START_OBJECT, "it is not an object");
-        for (String name = json.nextName(); name != null; name = json.nextName()) {
-            JsonToken value = json.nextToken();
-            if (name.equals(FAILURES) && value != JsonToken.VALUE_NULL) {
-                require(value == JsonToken.START_ARRAY, FAILURES + " is not a list");
-                while (json.nextToken() != JsonToken.END_ARRAY) {
-                    failed.add(readItem(json, batch));
+        if (first != null && first != JsonToken.VALUE_NULL) {
+            require(first == JsonToken.START_OBJECT, "it is not an object");
+            for (String name = json.nextName(); name != null; name = json.nextName()) {
+                JsonToken value = json.nextToken();
+                if (failures.matches(name) && value != JsonToken.VALUE_NULL) {
+                    require(value == JsonToken.START_ARRAY, FAILURES + " is not a list");
+                    while (json.nextToken() != JsonToken.END_ARRAY) {
+                        failed.add(readItem(json, batch));
+                    }
+                } else {
+                    json.skipChildren();
                 }
-            } else {
-                json.skipChildren();
             }
         }
-        return failed;
+        return new BatchResponse(failed, "the function listed it in " + FAILURES, true, failures.misspelling());
     }
 
     private static String readItem(JsonParser json, Set<String> batch) {
         require(json.currentToken() == JsonToken.START_OBJECT, "an item is not an object");
+        Key identifier = new Key(IDENTIFIER);
         String id = "";
         for (String name = json.nextName(); name != null; name = json.nextName()) {
-            if (json.nextToken() == JsonToken.VALUE_STRING && name.equals(IDENTIFIER)) {
+            JsonToken value = json.nextToken();
+            if (identifier.matches(name) && value == JsonToken.VALUE_STRING) {
                 id = json.getString();
             }
             json.skipChildren();
         }
-        require(!id.isEmpty(), "an item has no " + IDENTIFIER);
+        if (id.isEmpty()) {
+            throw new InvalidResponseException("an item has no " + IDENTIFIER, identifier.misspelling());
+        }
         require(
                 batch.contains(id),
                 StringUtils.abbreviate(id, MAX_QUOTED_LENGTH) + " is not a messageId in this batch");
@@ -77,7 +90,35 @@ record BatchResponse(Set<String> failed, String reason, boolean isValid) {
 
     private static void require(boolean condition, String otherwise) {
         if (!condition) {
-            throw new InvalidResponseException(otherwise);
+            throw new InvalidResponseException(otherwise, null);
+        }
+    }
+
+    /** Looks for a key among an object's names, and remembers a name that is nearly right. */
+    private static final class Key {
+
+        private final String wanted;
+        private boolean found;
+        private @Nullable String alike;
+
+        Key(String wanted) {
+            this.wanted = wanted;
+        }
+
+        boolean matches(String name) {
+            if (name.equals(wanted)) {
+                found = true;
+                return true;
+            }
+            if (alike == null && NearMiss.isSpelledAlike(name, wanted)) {
+                alike = name;
+            }
+            return false;
+        }
+
+        @Nullable
+        String misspelling() {
+            return found || alike == null ? null : NearMiss.quote(alike) + " instead of " + wanted;
         }
     }
 
@@ -85,8 +126,11 @@ record BatchResponse(Set<String> failed, String reason, boolean isValid) {
 
         private static final long serialVersionUID = 1;
 
-        InvalidResponseException(String why) {
+        private final @Nullable String misspelling;
+
+        InvalidResponseException(String why, @Nullable String misspelling) {
             super(why, null, false, false);
+            this.misspelling = misspelling;
         }
     }
 }

@@ -122,7 +122,7 @@ final class EventBatch {
                 outcome.kind(),
                 outcome.kind() == Outcome.Kind.SUCCESS
                         ? BatchResponse.read(outcome.body(), ids)
-                        : new BatchResponse(ids, outcome.reason(), false),
+                        : BatchResponse.failure(ids, outcome.reason()),
                 outcome.unanswered());
     }
 

@@ -93,6 +93,15 @@ final class MappingReporter {
         }
     }
 
+    /** Warns once for each outcome, and not for each spelling, because a function could return any number of them. */
+    void misspelledKey(String misspelling, boolean isDeleted) {
+        String outcome =
+                isDeleted ? "deleted the whole batch, including any failed messages" : "failed the whole batch";
+        if (mistakes.add(outcome)) {
+            warn("got a result with the key " + misspelling + ", so it " + outcome);
+        }
+    }
+
     private void warn(String text) {
         String warning = describe(mapping.get()) + " " + text;
         log.warn(warning);

@@ -43,6 +43,10 @@ final class OutcomeHandler {
             return;
         }
         Set<String> failedIds = failedIds(result, mapping);
+        String misspelling = result.response().misspelling();
+        if (misspelling != null) {
+            reporter.misspelledKey(misspelling, failedIds.isEmpty());
+        }
         List<HeldMessage> done = new ArrayList<>();
         List<HeldMessage> failed = new ArrayList<>();
         Set<String> failedGroups = new HashSet<>();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.lambda.model.FunctionResponseType;
 
@@ -132,6 +133,49 @@ class BatchItemFailuresIT {
                     .singleElement()
                     .asString()
                     .contains("does not include ReportBatchItemFailures");
+        }
+    }
+
+    @ParameterizedTest
+    @Contract(
+            value = {"4", "8.3"},
+            evidence = Evidence.ASSUMED)
+    @CsvSource({
+        "batch_item_failures, itemIdentifier, 0, 'batch_item_failures instead of batchItemFailures, so it deleted'",
+        "BatchItemFailures, ItemIdentifier, 0, 'BatchItemFailures instead of batchItemFailures, so it deleted'",
+        "batchItemFailure, itemIdentifier, 0, 'batchItemFailure instead of batchItemFailures, so it deleted'",
+        "batchItemFailures, item_identifier, 2, 'item_identifier instead of itemIdentifier, so it failed'",
+        "batchItemFailures, itemIdentifer, 2, 'itemIdentifer instead of itemIdentifier, so it failed'"
+    })
+    void aNearlyRightKeyCountsAsMissingAndGetsAWarning(String list, String item, int left, String warning) {
+        try (MappedQueue queue = MappedQueue.standard()) {
+            String id = queue.send("first", "second").get(0);
+            queue.function.answering(Answer.ok("{\"%s\":[{\"%s\":\"%s\"}]}".formatted(list, item, id)));
+
+            mapWithOption(queue);
+
+            assertThat(queue.inFlight()).isEqualTo(left);
+            assertThat(queue.visible()).isZero();
+            assertThat(queue.warnings()).singleElement().asString().contains(" to function ", warning);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"statusCode\":200,\"failures\":0,\"batchItems\":2}",
+                "{\"batch_item_failures\":0,\"batchItemFailures\":null}",
+                "{\"batchItemFailures\":[{\"item_identifier\":1,\"itemIdentifier\":\"FIRST\"}]}"
+            })
+    void otherKeysAndKeysBesideTheRightOneGetNoWarning(String answer) {
+        try (MappedQueue queue = MappedQueue.standard()) {
+            queue.function.answering(
+                    Answer.ok(answer.replace("FIRST", queue.send("first").get(0))));
+
+            mapWithOption(queue);
+
+            assertThat(queue.batches()).hasSize(1);
+            assertThat(queue.warnings()).isEmpty();
         }
     }
 
