@@ -12,7 +12,9 @@ import dev.polyqueue.admin.testtools.history.SourceNameResolver;
 import dev.polyqueue.api.ApiRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.message.service.MessageService;
+import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.topic.Topic;
@@ -144,6 +146,16 @@ final class SourceFinder {
         return found;
     }
 
+    /** Like {@link #require}, for the queue that is to trigger a function. */
+    QueueKey requireSqsQueue(Set<String> accounts, String name, @Nullable String region) {
+        return require(accounts, SourceFilter.ofQueue(name, null, region), 409).stream()
+                .map(source -> ((InQueue) source).queue().key())
+                .filter(queue -> queue.provider() == Provider.AWS)
+                .findFirst()
+                .orElseThrow(() ->
+                        new InvalidRequestException(name + " is not an SQS queue, so it cannot trigger a function"));
+    }
+
     /**
      * Moves the queues' due dead letters, so that the history has them even if the engine's timer has not run yet.
      * Waits for the writer, so it must not be called in the bulkhead.
@@ -168,6 +180,15 @@ final class SourceFinder {
         return other != null
                 ? queues.find(queue.key().sibling(other)).isPresent()
                 : in.consumerGroups().stream().anyMatch(consumerGroup -> queue.maxReceiveCount(consumerGroup) > 0);
+    }
+
+    /** The accounts' topics that have a subscription for one of the queues. */
+    List<Topic> topicsFeeding(Set<String> accounts, Set<QueueKey> fed) {
+        return topics.search(accounts, "", MAX_TOPICS).stream()
+                .filter(topic -> topic.subscriptions().stream()
+                        .flatMap(subscription -> Stream.ofNullable(topic.queueOf(subscription)))
+                        .anyMatch(fed::contains))
+                .toList();
     }
 
     LogicalIds logicalIds(Set<String> accounts) {

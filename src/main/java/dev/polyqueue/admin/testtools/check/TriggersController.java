@@ -2,41 +2,27 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
-import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
-import dev.polyqueue.admin.testtools.history.EventSource;
-import dev.polyqueue.admin.testtools.history.EventSource.InQueue;
 import dev.polyqueue.admin.testtools.trigger.AttachedTriggerRegistry;
 import dev.polyqueue.admin.testtools.trigger.TriggerRequest;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
-import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
 import dev.polyqueue.engine.function.FunctionKey;
-import dev.polyqueue.engine.function.FunctionRegistry;
-import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.ApiRequest;
-import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.provisioning.TemplateResource;
-import dev.polyqueue.provisioning.TemplateResource.Kind;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -57,32 +43,22 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(TestToolsPaths.BASE)
 class TriggersController {
 
-    private static final Pattern QUEUE_URL =
-            Pattern.compile("https://sqs\\.([\\w-]+)\\.amazonaws\\.com(?:\\.cn)?/([0-9]{12})/([\\w.-]+)");
-
-    /** The endpoints of SQS and SNS, including the legacy, FIPS and dual-stack ones. */
-    private static final Pattern AWS_ENDPOINT = Pattern.compile(
-            "https?://((sqs|sns)(-fips)?\\.[\\w-]+|([\\w-]+\\.)?queue)\\.(amazonaws\\.com(\\.cn)?|api\\.aws)");
-
-    private final SourceFinder finder;
-    private final FunctionRegistry functions;
-    private final SqsQueueService sqs;
-    private final AwsSettings aws;
+    private final FunctionFinder functions;
+    private final SourceFinder sources;
     private final AttachedTriggerRegistry triggers;
+    private final AwsSettings aws;
     private final DatabaseBulkhead database;
 
     TriggersController(
-            SourceFinder finder,
-            FunctionRegistry functions,
-            SqsQueueService sqs,
-            AwsSettings aws,
+            FunctionFinder functions,
+            SourceFinder sources,
             AttachedTriggerRegistry triggers,
+            AwsSettings aws,
             DatabaseBulkhead database) {
-        this.finder = finder;
         this.functions = functions;
-        this.sqs = sqs;
-        this.aws = aws;
+        this.sources = sources;
         this.triggers = triggers;
+        this.aws = aws;
         this.database = database;
     }
 
@@ -131,39 +107,14 @@ class TriggersController {
             @RequestParam(required = false) @Nullable String region,
             @RequestBody @Valid TriggerRequest request) {
         return () -> {
-            SourceFilter filter = SourceFilter.ofQueue(name, null, region);
-            FunctionKey function = database.call(() -> findFunction(accounts.names(), filter, name));
+            FunctionKey function = database.call(() -> functions.findDeclared(accounts.names(), name, region));
             if (function != null) {
                 return AttachedTrigger.of(triggers.attach(function, request), function);
             }
-            List<EventSource> sources = database.call(() -> finder.require(accounts.names(), filter, 409));
-            var mapping = triggers.attach(sqsQueue(sources, name), request);
+            QueueKey queue = database.call(() -> sources.requireSqsQueue(accounts.names(), name, region));
+            var mapping = triggers.attach(queue, request);
             return AttachedTrigger.of(mapping.id(), mapping.function());
         };
-    }
-
-    /** Finds a declared function by its logical ID, or by its name unless a queue has the same; null for none. */
-    private @Nullable FunctionKey findFunction(Set<String> accounts, SourceFilter filter, String name) {
-        LogicalIds ids = finder.logicalIds(accounts);
-        if (ids.find(name, Kind.FUNCTION).isEmpty()
-                && !finder.find(accounts, filter).isEmpty()) {
-            return null;
-        }
-        String functionName = ids.nameOf(name, Kind.FUNCTION);
-        FunctionKey function = functions.current().byKey().keySet().stream()
-                .filter(key -> accounts.contains(key.account()) && key.name().equals(functionName))
-                .filter(key -> filter.region() == null || key.region().equals(filter.region()))
-                .min(Comparator.comparing(FunctionKey::region))
-                .orElse(null);
-        if (function == null && ids.find(name, Kind.FUNCTION).isPresent()) {
-            throw CheckFailedException.conflict(
-                    "NoTrigger", "The template connects no queue or topic to the function " + name + ".", accounts);
-        }
-        if (function == null
-                && FailureTexts.closest(name, ids.all(Kind.FUNCTION)).isPresent()) {
-            throw unknownFunction(accounts, name, ids);
-        }
-        return function;
     }
 
     /**
@@ -188,47 +139,10 @@ class TriggersController {
             TestAccounts accounts, @PathVariable("function") String name, HttpServletRequest request) {
         String server = aws.urlOf(Objects.requireNonNull(ApiRequest.find(request)));
         return () -> {
-            LogicalIds ids = database.query(() -> finder.logicalIds(accounts.names()));
-            TemplateResource function = ids.find(name, Kind.FUNCTION)
-                    .or(() -> ids.of(Kind.FUNCTION)
-                            .filter(each -> each.name().equals(name))
-                            .findFirst())
-                    .orElseThrow(() -> unknownFunction(accounts.names(), name, ids));
-            String failure = function.unresolved().get(TemplateResource.ALL_VARIABLES);
-            if (failure != null) {
-                throw CheckFailedException.conflict("UnresolvedEnvironment", failure + ".", accounts.names());
-            }
-            Map<String, String> variables = new TreeMap<>(function.environment());
-            variables.replaceAll((key, value) -> withLocalUrls(value, server));
+            TemplateResource function = database.query(() -> functions.requireInTemplate(accounts.names(), name));
+            Map<String, String> variables = functions.variables(accounts.names(), function, server);
             return new FunctionEnvironment(variables, function.unresolved());
         };
-    }
-
-    /** Also rewrites URLs that the template spells out, so that a handler cannot reach a real queue through them. */
-    private String withLocalUrls(String text, String server) {
-        String local = QUEUE_URL.matcher(text).replaceAll(url -> {
-            QueueKey queue = new QueueKey(Provider.AWS, url.group(2), url.group(1), url.group(3));
-            return Matcher.quoteReplacement(sqs.url(queue, server));
-        });
-        return AWS_ENDPOINT.matcher(local).replaceAll(Matcher.quoteReplacement(server));
-    }
-
-    private static CheckFailedException unknownFunction(Set<String> accounts, String name, LogicalIds ids) {
-        List<String> known = ids.all(Kind.FUNCTION);
-        return CheckFailedException.conflict(
-                "UnknownFunction",
-                "No template in " + FailureTexts.accounts(accounts) + " has a function named " + name + "."
-                        + (known.isEmpty() ? "" : " " + FailureTexts.suggestion(name, known)),
-                accounts);
-    }
-
-    private static QueueKey sqsQueue(List<EventSource> sources, String name) {
-        return sources.stream()
-                .map(source -> ((InQueue) source).queue().key())
-                .filter(queue -> queue.provider() == Provider.AWS)
-                .findFirst()
-                .orElseThrow(() ->
-                        new InvalidRequestException(name + " is not an SQS queue, so it cannot trigger a function"));
     }
 
     /**
