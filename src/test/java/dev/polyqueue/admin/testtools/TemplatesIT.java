@@ -133,8 +133,12 @@ class TemplatesIT {
         assertThat(account.at("/warnings").toString()).contains("Nightly (AWS::Events::Rule) sends to the queue");
         expect("queue=Orders&type=sent&exactly=1");
         expect("topic=Events&subscription=Orders&type=skipped&exactly=1");
-        expect("queue=Orders&type=received&exactly=0&allowPending=true");
         assertThat(ok(tools.get("warnings")).at("/warnings")).isEmpty();
+        expect("queue=Orders&type=received&exactly=0&allowPending=true");
+        assertThat(ok(tools.get("warnings")).at("/warnings"))
+                .singleElement()
+                .asString()
+                .contains("Billing has no handler");
         assertThat(tools.receive("orders-test")).singleElement().returns("an order", each -> each.body());
         ok(tools.get("requests?queue=Orders&action=ReceiveMessage&atLeast=1"));
         tools.inject("{\"action\":\"SendMessage\",\"queue\":\"Orders\",\"error\":true}");

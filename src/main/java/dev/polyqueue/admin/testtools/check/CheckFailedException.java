@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.check;
 
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -31,6 +32,13 @@ final class CheckFailedException extends RuntimeException {
     /** The check failed, and waiting longer would not help. */
     static CheckFailedException conflict(String code, String text, Set<String> accounts) {
         return new CheckFailedException(409, code, text, accounts);
+    }
+
+    /** The same failure with more lines. */
+    CheckFailedException followedBy(List<String> lines) {
+        return lines.isEmpty()
+                ? this
+                : new CheckFailedException(status, code, getMessage() + "\n" + String.join("\n", lines), accounts);
     }
 
     int status() {

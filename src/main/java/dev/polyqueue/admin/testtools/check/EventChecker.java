@@ -30,6 +30,7 @@ class EventChecker {
     private final SourceFinder finder;
     private final CountedWait countedWait;
     private final WrongAccountDetector wrongAccount;
+    private final InactiveFunctionDetector inactiveFunctions;
     private final MessageDescriber describer;
     private final DatabaseBulkhead database;
     private final AccountWarningLog warnings;
@@ -39,6 +40,7 @@ class EventChecker {
             SourceFinder finder,
             CountedWait countedWait,
             WrongAccountDetector wrongAccount,
+            InactiveFunctionDetector inactiveFunctions,
             MessageDescriber describer,
             DatabaseBulkhead database,
             AccountWarningLog warnings) {
@@ -46,6 +48,7 @@ class EventChecker {
         this.finder = finder;
         this.countedWait = countedWait;
         this.wrongAccount = wrongAccount;
+        this.inactiveFunctions = inactiveFunctions;
         this.describer = describer;
         this.database = database;
         this.warnings = warnings;
@@ -65,7 +68,11 @@ class EventChecker {
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
         check.findSources(Deadline.after(expected.maxWait())); // refuses an ambiguous name at once
         Optional<Objection> objection = countedWait.await(accounts, expected, check::count);
-        return !expected.isExact() && check.hasEnough() ? check.result() : check.conclude(objection);
+        try {
+            return !expected.isExact() && check.hasEnough() ? check.result() : check.conclude(objection);
+        } catch (CheckFailedException failure) {
+            throw failure.followedBy(inactiveFunctions.describe(accounts, filter.sources()));
+        }
     }
 
     private final class Check {
@@ -160,6 +167,7 @@ class EventChecker {
             objection.ifPresent(reason -> reason.refuse(accounts, claim));
             if (expected.isNone()) {
                 warnOfNearMisses(sources);
+                inactiveFunctions.warn(accounts, filter.sources(), claim);
             }
             return result();
         }

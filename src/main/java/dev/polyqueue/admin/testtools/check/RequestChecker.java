@@ -34,6 +34,7 @@ class RequestChecker {
     private final SourceFinder finder;
     private final SourceNameResolver names;
     private final WrongAccountDetector wrongAccount;
+    private final InactiveFunctionDetector inactiveFunctions;
     private final DatabaseBulkhead database;
 
     RequestChecker(
@@ -44,6 +45,7 @@ class RequestChecker {
             SourceFinder finder,
             SourceNameResolver names,
             WrongAccountDetector wrongAccount,
+            InactiveFunctionDetector inactiveFunctions,
             DatabaseBulkhead database) {
         this.history = history;
         this.journal = journal;
@@ -52,6 +54,7 @@ class RequestChecker {
         this.finder = finder;
         this.names = names;
         this.wrongAccount = wrongAccount;
+        this.inactiveFunctions = inactiveFunctions;
         this.database = database;
     }
 
@@ -66,7 +69,11 @@ class RequestChecker {
         checkFault(accounts, filter);
         Optional<Objection> objection = countedWait.await(accounts, expected, new Counter(accounts, after, filter));
         checkSource(accounts, filter, expected);
-        return verdict(accounts, journal.select(accounts, after), filter, expected, objection);
+        try {
+            return verdict(accounts, journal.select(accounts, after), filter, expected, objection);
+        } catch (CheckFailedException failure) {
+            throw failure.followedBy(inactiveFunctions.describe(accounts, filter.source()));
+        }
     }
 
     /** Counts incrementally, to hold the journal's lock only briefly, because every API request needs it. */
@@ -184,6 +191,9 @@ class RequestChecker {
             wrongAccount.refuse(accounts, claim);
         }
         objection.ifPresent(reason -> reason.refuse(accounts, claim));
+        if (expected.isNone()) {
+            inactiveFunctions.warn(accounts, filter.source(), claim);
+        }
         return new Selection(selected, all.cursor(), all.incomplete());
     }
 

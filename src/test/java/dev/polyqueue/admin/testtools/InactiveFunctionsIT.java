@@ -1,0 +1,189 @@
+package dev.polyqueue.admin.testtools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.polyqueue.admin.testtools.TestAccount.Reply;
+import dev.polyqueue.api.aws.sns.conformance.Sns;
+import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.sns.SnsClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Checks name a template's function that could have sent what they look for, but has not run. */
+class InactiveFunctionsIT {
+
+    private static final String TEMPLATE = """
+            Transform: AWS::Serverless-2016-10-31
+            Resources:
+              Orders: {Type: AWS::SQS::Queue}
+              Invoices: {Type: AWS::SQS::Queue}
+              InvoicesArchive: {Type: AWS::SQS::Queue}
+              Refunds: {Type: AWS::SNS::Topic}
+              Billed:
+                Type: AWS::SNS::Topic
+                Properties: {Subscription: [{Protocol: sqs, Endpoint: !GetAtt Invoices.Arn}]}
+              Billing:
+                Type: AWS::Serverless::Function
+                Properties:
+                  FunctionName: billing-test
+                  Environment: {Variables: {OUT: %s}}
+                  Events:
+                    Order: {Type: SQS, Properties: {Queue: !GetAtt Orders.Arn, Enabled: %s}}
+                    Refund: {Type: SNS, Properties: {Topic: !Ref Refunds}}
+            """;
+
+    private static final String NO_INVOICE = "events?queue=Invoices&type=sent&exactly=0";
+
+    private final FunctionEndpoint handler = new FunctionEndpoint();
+    private final TestAccount tools = TestAccount.shared();
+
+    @AfterEach
+    void deleteAccount() {
+        tools.request("DELETE", "accounts/" + tools.number, "");
+        handler.close();
+        tools.sqs.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "!Ref Invoices",
+                "!GetAtt Invoices.Arn",
+                "!GetAtt Invoices.QueueName",
+                "!Sub '[\"${Invoices}\"]'",
+                "!Ref Billed"
+            })
+    void aCheckForNoneWarnsOfAFunctionWithoutAHandler(String variable) {
+        load(variable, true);
+        tools.send("Orders", "an order");
+
+        assertThat(warningsAfter(NO_INVOICE))
+                .singleElement()
+                .asString()
+                .contains("passed, but", "Billing has no handler", "waiting in Orders", "variable OUT");
+    }
+
+    @Test
+    void aCheckForNoneWarnsOfADisabledTriggerEvenIfTheFunctionHasAHandler() {
+        load("!Ref Invoices", false);
+        attach("Billing");
+        tools.send("Orders", "an order");
+
+        assertThat(warningsAfter(NO_INVOICE)).singleElement().asString().contains("Billing has a disabled trigger");
+    }
+
+    @Test
+    void aTopicCheckWarnsOfASubscribedFunctionThatMissedAMessage() {
+        load("!Ref Billed", true);
+        try (SnsClient sns = Sns.client(TestServer.shared().url(), tools.number, "any", "us-east-1")) {
+            sns.publish(message -> message.topicArn("arn:aws:sns:us-east-1:" + tools.number + ":Refunds")
+                    .message("a refund"));
+        }
+        ok(tools.get("events?topic=Refunds&type=skipped&wait=60s"));
+
+        assertThat(warningsAfter("events?topic=Billed&type=published&exactly=0"))
+                .singleElement()
+                .asString()
+                .contains("Billing has no handler", "missed a message from Refunds");
+    }
+
+    @Test
+    void aCheckForNoRequestWarnsToo() {
+        load("!Ref Invoices", true);
+        tools.send("Orders", "an order");
+
+        assertThat(warningsAfter("requests?queue=Invoices&action=SendMessage&exactly=0"))
+                .singleElement()
+                .asString()
+                .contains("Billing has no handler");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"events?type=sent", "requests?action=SendMessage"})
+    void aFailedCheckNamesTheFunctionIfItsVariablesNameTheQueue(String check) {
+        load("!Ref Invoices", true);
+        tools.send("Orders", "an order");
+
+        assertThat(tools.get(check + "&queue=Invoices&atLeast=1&wait=0s").toString())
+                .contains("status=408", "Billing has no handler");
+        assertThat(tools.get(check + "&queue=InvoicesArchive&atLeast=1&wait=0s").toString())
+                .contains("status=408")
+                .doesNotContain("has no handler");
+    }
+
+    @Test
+    void aCheckForNoneThatFailsForLackOfAnyConsumerNamesTheFunction() {
+        declare("!Ref Invoices", true);
+        tools.send("Orders", "an order");
+
+        assertThat(tools.get(NO_INVOICE + "&settle=0s").toString()).contains("status=409", "Billing has no handler");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Billing", "Orders"})
+    void thereIsNoWarningIfAHandlerHasRun(String attachedTo) {
+        load("!Ref Invoices", true);
+        attach(attachedTo);
+        tools.send("Orders", "an order");
+        ok(tools.get("events?queue=Orders&type=deleted&wait=60s"));
+
+        assertThat(warningsAfter(NO_INVOICE)).isEmpty();
+    }
+
+    @Test
+    void thereIsNoWarningIfNoMessageWaitsOrTheTestHasReceivedIt() {
+        load("!Ref Invoices", true);
+        assertThat(warningsAfter(NO_INVOICE)).isEmpty();
+
+        tools.send("Orders", "an order");
+        assertThat(tools.receive("Orders")).hasSize(1);
+
+        assertThat(warningsAfter("events?queue=Invoices&type=sent&exactly=0&allowPending=true&settle=0s"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"!Ref InvoicesArchive", "!Ref Refunds", "'https://sqs.us-east-1.amazonaws.com/1/Invoices'"})
+    void thereIsNoWarningIfTheFunctionSendsElsewhere(String variable) {
+        load(variable, true);
+        tools.send("Orders", "an order");
+
+        assertThat(warningsAfter(NO_INVOICE)).isEmpty();
+    }
+
+    /** Also polls another queue, because a check for none fails if the account has no consumer at all. */
+    private void load(String variable, boolean enabled) {
+        declare(variable, enabled);
+        assertThat(tools.receive("InvoicesArchive")).isEmpty();
+    }
+
+    private void declare(String variable, boolean enabled) {
+        String body = JsonMapper.shared().writeValueAsString(Map.of("queues", TEMPLATE.formatted(variable, enabled)));
+        ok(tools.request("PUT", "accounts/" + tools.number, body));
+    }
+
+    private void attach(String name) {
+        ok(tools.post("queues/" + name + "/triggers", "{\"endpoint\":\"" + handler.url() + "\"}"));
+    }
+
+    private List<String> warningsAfter(String check) {
+        ok(tools.get(check));
+        return ok(tools.get("warnings"))
+                .at("/warnings")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
+    }
+
+    private static JsonNode ok(Reply reply) {
+        assertThat(reply.status()).as("%s", reply).isBetween(200, 204);
+        return reply.body();
+    }
+}
