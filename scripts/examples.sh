@@ -3,8 +3,8 @@
 # installed. AWS's variables hold a developer's keys and point at a local listener, which must get no request. The tests
 # in scripts/examples/checks/<example> are added to the example's own, and the run must print each line of its
 # output.txt. An example with a build.gradle runs with Gradle if that is installed, as it is in CI, and otherwise with
-# Maven. They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python example needs pytest
-# and boto3. The Go example starts its own, and needs the packages that scripts/stand-ins/debian-go.sh names.
+# Maven. They share one server: that of POLYQUEUE_URL, or one that this script starts. The Python examples need pytest,
+# boto3 and moto. The Go example starts its own, and needs the packages that scripts/stand-ins/debian-go.sh names.
 #   scripts/examples.sh [--repeat N] [--bugs] [--own-server] [name...]
 #   --repeat N    runs each example N times, and stops at the first failure
 #   --bugs        applies each scripts/examples/bugs/<example>/<bug>.patch instead. The tests must then fail, and print

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        example: [spring-boot, spring-boot-sns, quarkus, micronaut, oci-consumer-groups, mns, node-sqs-consumer, node-oci-consumer-groups, node-mns, lambda-powertools, python-worker, go-compose]
+        example: [spring-boot, spring-boot-sns, quarkus, micronaut, oci-consumer-groups, mns, node-sqs-consumer, node-oci-consumer-groups, node-mns, lambda-powertools, python-worker, python-sam, go-compose]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
@@ -27,7 +27,7 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: '3.14'
-      - run: pip install pytest boto3
+      - run: pip install pytest boto3 'moto[dynamodb]'
       - if: matrix.example == 'go-compose'
         run: sudo apt-get update -q && sudo apt-get install -y -q golang-go golang-github-aws-aws-sdk-go-v2-dev
       - if: matrix.example == 'mns' # .ci/run tests it with Gradle, so this run uses Maven

@@ -6,7 +6,7 @@
  * so load your application after this call. It also raises the runner's test timeout to one minute.
  *
  * After each test, it fails the test if a fault never hit a request, adds the latest events and requests to any
- * failure, prints the server's warnings, and resets the account. After the last test, it deletes the account and
+ * failure, prints the warnings, and resets the account. After the last test, it deletes the account and
  * restores the environment variables.
  *
  * From the moment you import this package, requests to the real SQS, SNS, Lambda, OCI Queue and MNS hosts are blocked.
@@ -83,10 +83,10 @@ export interface Polyqueue {
   topicArn(name: string): string;
   /**
    * Returns the environment variables that a template gives the function with this logical ID or name, with references
-   * resolved. If a variable has no value, such as an import that no parameter supplies, reading it or copying the
-   * object throws. Throws CheckFailed if no template has this function.
+   * resolved. If a variable has no value, such as an import that no parameter supplies, reading it throws, and a
+   * copy leaves it out. Throws CheckFailed if no template has this function.
    *
-   * @example Object.assign(process.env, polyqueue.environment('Billing'))
+   * `trigger` gives a handler these variables by itself.
    */
   environment(functionName: string): Readonly<Record<string, string>>;
   /** Returns the OCID of an existing OCI queue. */
@@ -144,7 +144,12 @@ export interface Polyqueue {
    * the server cannot reach this process, for example from a container or another machine.
    *
    * Instead of a queue, you can name a template's function. The handler then gets that function's SQS and SNS events
-   * with the template's settings, so `concurrency` is the only option.
+   * with the template's settings, so `concurrency` is the only option. `process.env` has the function's variables while
+   * the handler is loaded and while it runs, so different functions take turns. A handler that outlasts the function's
+   * `Timeout` is not cut off, but causes a warning.
+   *
+   * The handler is a function, or a name such as 'src/billing.handler', relative to the working directory. For a name,
+   * each call loads the module afresh, but not the modules that it imports.
    *
    * The trigger stops when the test ends or you call `reset`. If you attach it outside a test, such as in beforeAll, it
    * lasts until the file's last test ends or you stop it.
@@ -156,7 +161,8 @@ export interface Polyqueue {
    */
   trigger<Event = SqsEvent, Context = LambdaContext>(
     queueOrFunction: string,
-    handler: (event: Event, context: Context, callback: (error?: unknown, result?: unknown) => void) => unknown,
+    handler:
+      string | ((event: Event, context: Context, callback: (error?: unknown, result?: unknown) => void) => unknown),
     options?: TriggerOptions,
   ): Promise<Trigger>;
 
@@ -210,7 +216,7 @@ export interface Polyqueue {
   /** Returns the latest events and requests, and a link to the console. A failed test prints this report. */
   report(): Promise<string>;
 
-  /** Returns the server's warnings about the account since the last reset. usePolyqueue prints them after each test. */
+  /** Returns the warnings about the account and its handlers since the last reset. usePolyqueue prints them. */
   warnings(): Promise<string[]>;
 
   /** Deletes the account, or resets the default accounts. usePolyqueue calls this after the file's last test. */
@@ -454,6 +460,6 @@ export interface LambdaContext {
   logStreamName: string;
   /** Has no effect. */
   callbackWaitsForEmptyEventLoop: boolean;
-  /** Returns the milliseconds left until the 15-minute timeout, in real time. */
+  /** Returns the milliseconds left of the template's `Timeout`, or else of 15 minutes, in real time. */
   getRemainingTimeInMillis(): number;
 }

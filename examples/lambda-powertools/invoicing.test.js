@@ -4,8 +4,6 @@ import { SNS } from '@aws-sdk/client-sns';
 import { usePolyqueue } from 'polyqueue-test';
 
 const polyqueue = usePolyqueue({ queues: 'template.yaml' });
-Object.assign(process.env, polyqueue.environment('Invoicing'));
-const { handler } = await import('./invoicing.js');
 
 const sns = new SNS();
 const publish = (kind, event) =>
@@ -16,7 +14,7 @@ const publish = (kind, event) =>
   });
 
 test('an order is invoiced', async () => {
-  await polyqueue.trigger('Invoicing', handler);
+  await polyqueue.trigger('Invoicing', 'invoicing.handler');
 
   await publish('order', { id: '42', amount: 10 });
 
@@ -25,7 +23,7 @@ test('an order is invoiced', async () => {
 });
 
 test('a refund is not invoiced', async () => {
-  await polyqueue.trigger('Invoicing', handler);
+  await polyqueue.trigger('Invoicing', 'invoicing.handler');
 
   await publish('refund', { id: '42', amount: 10 });
 
@@ -37,7 +35,7 @@ test('every order of a batch is invoiced', async () => {
   for (const id of ['1', '2', '3']) await publish('order', { id, amount: 10 });
   await polyqueue.expect('Orders', 'sent', { atLeast: 3 });
 
-  await polyqueue.trigger('Invoicing', handler); // finds all three, and passes them in one event
+  await polyqueue.trigger('Invoicing', 'invoicing.handler'); // finds all three, and passes them in one event
 
   await polyqueue.expect('Invoices', 'sent', { exactly: 3 });
 });
@@ -47,7 +45,7 @@ test('only the invalid order of a batch is retried', async () => {
   for (const amount of [10, 20, -1, 30, 40]) await publish('order', { id: `for ${amount}`, amount });
   await polyqueue.expect('Orders', 'sent', { atLeast: 5 });
 
-  await polyqueue.trigger('Invoicing', handler); // finds a full batch
+  await polyqueue.trigger('Invoicing', 'invoicing.handler'); // finds a full batch
   await polyqueue.expect('Orders', 'invokeFailed', { fields: { amount: -1 } });
   await polyqueue.advance('30s'); // the visibility timeout
 
@@ -58,7 +56,7 @@ test('only the invalid order of a batch is retried', async () => {
 });
 
 test('an invalid order is retried and dead-lettered', async () => {
-  await polyqueue.trigger('Invoicing', handler);
+  await polyqueue.trigger('Invoicing', 'invoicing.handler');
   await publish('order', { id: '43', amount: -1 });
 
   const { deliveries } = await polyqueue.advanceUntilDeadLettered('Orders');

@@ -7,6 +7,7 @@ const { tmpdir } = require('node:os');
 const { join } = require('node:path');
 const { URL, URLSearchParams, fileURLToPath } = require('node:url');
 const { run, runSync, serverUrl } = require('./bridge');
+const { withoutReserved } = require('./environment');
 const { shared } = require('./main-context');
 const { Triggers } = require('./triggers');
 const { sdkVariables } = require('./variables');
@@ -77,14 +78,20 @@ class Polyqueue {
     this.#connect(url ?? serverUrl());
     this.#resetTimeout = resetTimeout ?? (process.env.POLYQUEUE_RESET_TIMEOUT || '3s');
     unfinished.set(this, new Set());
-    triggersOf.set(this, new Triggers((...args) => this.#call(...args)));
+    triggersOf.set(
+      this,
+      new Triggers({
+        endpoint: this.endpoint,
+        call: (...args) => this.#call(...args),
+        findVariables: (name) => this.#handlerVariables(name),
+      }),
+    );
     const created = isDefault
       ? this.#callSync('PUT', 'accounts/default', {}, body)
       : this.#callSync('POST', 'accounts', {}, body);
     for (const name of ['account', 'region', 'accessKeyId', 'secretAccessKey', 'tenancyId']) this[name] = created[name];
     if (isDefault) this.#resetSync();
-    // Not console.log, which would mix with a reporter's output
-    for (const note of unprinted(created.notes)) process.stderr.write(`Polyqueue: ${note}\n`);
+    printNotes(created.notes);
     for (const warning of unprinted(created.warnings)) console.warn(`Polyqueue warning: ${warning}`);
   }
 
@@ -123,17 +130,40 @@ class Polyqueue {
   }
 
   environment(functionName) {
-    const path = `functions/${encodeURIComponent(functionName)}/environment`;
-    const { variables, unresolved } = this.#callSync('GET', path, { account: this.account });
+    const { variables, unresolved } = this.#findEnvironment(functionName);
     for (const [name, reason] of Object.entries(unresolved)) {
       Object.defineProperty(variables, name, {
-        enumerable: true,
+        enumerable: false, // so that a copy leaves it out
         get() {
           throw new Error(`Cannot read ${name}: ${reason}`);
         },
       });
     }
     return Object.freeze(variables);
+  }
+
+  #findEnvironment(functionName) {
+    const path = `functions/${encodeURIComponent(functionName)}/environment`;
+    const found = this.#callSync('GET', path, { account: this.account });
+    const missing = Object.entries(found.unresolved).map(([name, reason]) => `${name} (${reason})`);
+    if (missing.length > 0)
+      printNotes([`The function ${functionName} does not get these variables: ${missing.join(', ')}`]);
+    return found;
+  }
+
+  /** A variable without a value is undefined, because it must not come from the shell instead. */
+  #handlerVariables(functionName) {
+    try {
+      const { variables, unresolved } = this.#findEnvironment(functionName);
+      for (const name of Object.keys(unresolved)) variables[name] = undefined;
+      return withoutReserved(variables, this);
+    } catch (error) {
+      if (!(error instanceof CheckFailed)) throw error;
+      // Not even their names are known, and the handler may need none
+      const [reason] = error.message.split('\n'); // the rest is the account's latest activity
+      printNotes([`The function ${functionName} gets no variables: ${reason}`]);
+      return {};
+    }
   }
 
   queueId(name) {
@@ -196,7 +226,8 @@ class Polyqueue {
       filters = [],
       concurrency = 1,
     } = checked(options, TRIGGER);
-    if (typeof handler !== 'function') throw new TypeError(`The handler must be a function, not ${kindOf(handler)}`);
+    if (!['function', 'string'].includes(typeof handler))
+      throw new TypeError(`The handler must be a function or its name, not ${kindOf(handler)}`);
     if (!Array.isArray(filters)) throw new TypeError('The filters option must be an array of patterns');
     return await triggersOf.get(this).attach(queue, handler, {
       BatchSize: batchSize,
@@ -258,7 +289,7 @@ class Polyqueue {
   }
 
   async warnings() {
-    return (await this.#call('GET', 'warnings')).warnings;
+    return [...(await this.#call('GET', 'warnings')).warnings, ...triggersOf.get(this).warnings];
   }
 
   close() {
@@ -331,6 +362,11 @@ function readQueueFiles(location) {
     .filter((artifact) => artifact.type === 'aws:cloudformation:stack')
     .map((stack) => read(join(path, stack.properties.templateFile)));
   return [manifest, ...stacks];
+}
+
+/** Avoids console.log, which would mix with a reporter's output. */
+function printNotes(notes) {
+  for (const note of unprinted(notes)) process.stderr.write(`Polyqueue: ${note}\n`);
 }
 
 /** Returns the lines about templates that this process has not printed yet, and remembers them. */

@@ -11,6 +11,8 @@ const OVERRIDING = new RegExp(
     '|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)$' +
     '|^(ALIBABA_?CLOUD|ALICLOUD)_(ACCESS_KEY.*|SECRET_KEY|SECURITY_TOKEN|PROFILE|ROLE_.*|OIDC_.*|CREDENTIALS_.*|ECS_METADATA)$',
 );
+/** A template must not set these either, because they would undo the redirection or its guards. */
+const RESERVED = /^(AWS_ENDPOINT_URL(_LAMBDA)?|NODE_OPTIONS|(HTTP|NO)_PROXY|(http|no)_proxy)$/;
 /** Keys that the clouds refuse, and a closed port. */
 const NO_ACCOUNT = {
   endpoint: 'http://127.0.0.1:1',
@@ -81,6 +83,12 @@ function proxyException(env, host) {
   return { no_proxy: extended, NO_PROXY: extended };
 }
 
+/** Leaves out the variables that would override an account's endpoints or credentials. */
+function withoutReserved(variables, { sdkEnvironment }) {
+  const isReserved = (name) => Object.hasOwn(sdkEnvironment, name) || OVERRIDING.test(name) || RESERVED.test(name);
+  return Object.fromEntries(Object.entries(variables).filter(([name]) => !isReserved(name)));
+}
+
 /** Sets variables, or unsets those that are undefined. Returns their earlier values. */
 function assign(env, values) {
   const earlier = Object.fromEntries(Object.keys(values).map((name) => [name, env[name]]));
@@ -91,4 +99,4 @@ function assign(env, values) {
   return earlier;
 }
 
-module.exports = { isolate, pointAt };
+module.exports = { assign, isolate, pointAt, withoutReserved };

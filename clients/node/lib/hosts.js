@@ -3,6 +3,7 @@
 // clients that variables cannot reach: Oracle's and Alibaba's, and those AWS clients that have read the developer's
 // keys before this package was loaded or that take their endpoint from a real queue's URL.
 
+const { AsyncLocalStorage } = require('node:async_hooks');
 const http = require('node:http');
 const https = require('node:https');
 const { syncBuiltinESMExports } = require('node:module');
@@ -45,6 +46,19 @@ function refuseQueueHosts() {
   return () => shared.refusals--;
 }
 
+/** Calls a function, and reports the host and port of each request that it causes, even after it has returned. */
+function watchRequests(onRequest, work, ...args) {
+  shared.watcher ??= new AsyncLocalStorage();
+  return shared.watcher.run(onRequest, work, ...args);
+}
+
+function report(target) {
+  const onRequest = shared.watcher?.getStore();
+  if (!onRequest || !target) return;
+  const { hostname, host, port } = typeof target === 'string' && URL.canParse(target) ? new URL(target) : target;
+  onRequest(port ? `${hostname ?? host}:${port}` : (hostname ?? host));
+}
+
 function guardRequests(module, name) {
   const original = module[name];
   module[name] = function (...args) {
@@ -55,6 +69,7 @@ function guardRequests(module, name) {
       if (typeof target?.path === 'string')
         check(hostOf(target.method === 'CONNECT' ? `https://${target.path}` : target.path));
     }
+    report(args[0]);
     return original.apply(this, args);
   };
 }
@@ -84,7 +99,9 @@ function guardFetch(scope) {
   const original = scope.fetch;
   if (!original || shared.guardedFetches.has(original)) return;
   scope.fetch = async function fetch(resource, options) {
-    check(hostOf(String(resource?.url ?? resource)));
+    const url = String(resource?.url ?? resource);
+    check(hostOf(url));
+    report(url);
     return await original(resource, options);
   };
   shared.guardedFetches.add(scope.fetch);
@@ -101,4 +118,4 @@ function check(host) {
   throw Object.assign(error, { shouldBeRetried: false }); // or Oracle's SDK would retry until the test times out
 }
 
-module.exports = { PRELOAD_FILE, refuseQueueHosts };
+module.exports = { PRELOAD_FILE, refuseQueueHosts, watchRequests };

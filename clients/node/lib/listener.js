@@ -5,24 +5,17 @@
 const { randomUUID } = require('node:crypto');
 const { once } = require('node:events');
 const { createServer } = require('node:http');
-const { performance } = require('node:perf_hooks'); // fake timers replace only the global one
 const { inspect } = require('node:util');
-
-/** After this time, the server counts an invocation as failed. */
-const TIMEOUT_MILLIS = 900_000;
-const CALLBACK_PARAMETERS = 3;
 
 class Listener {
   /** Secret, because any web page can post to this port. */
   #path = `/${randomUUID()}/invocations`;
   #server = createServer((request, response) => this.#answer(request, response));
-  #handler;
-  #findFunction;
+  #invoke;
 
-  /** findFunction resolves to the functionName and functionArn, which the first event can arrive before. */
-  constructor(handler, findFunction) {
-    this.#handler = handler;
-    this.#findFunction = findFunction;
+  /** invoke takes an event, and resolves to the handler's result. */
+  constructor(invoke) {
+    this.#invoke = invoke;
     this.#server.on('connection', (socket) => socket.unref()); // a handler that hangs must not keep the process alive
   }
 
@@ -51,7 +44,7 @@ class Listener {
       if (request.headers['x-amz-invocation-type'] === 'DryRun') return send(204);
       const json = { 'Content-Type': 'application/json' };
       try {
-        const result = await invoke(this.#handler, JSON.parse(event), createContext(await this.#findFunction()));
+        const result = await this.#invoke(JSON.parse(event));
         send(200, JSON.stringify(result) ?? 'null', json);
       } catch (error) {
         const failure = describe(error);
@@ -62,31 +55,6 @@ class Listener {
       }
     });
   }
-}
-
-function invoke(handler, event, context) {
-  return new Promise((resolve, reject) => {
-    const callback = (error, result) => (error === undefined || error === null ? resolve(result) : reject(error));
-    const returned = handler(event, context, callback);
-    if (typeof returned?.then === 'function') returned.then(resolve, reject);
-    else if (handler.length < CALLBACK_PARAMETERS) resolve(returned);
-  });
-}
-
-function createContext({ functionName, functionArn }) {
-  const awsRequestId = randomUUID();
-  const deadline = performance.now() + TIMEOUT_MILLIS;
-  return {
-    awsRequestId,
-    functionName,
-    functionVersion: '$LATEST',
-    invokedFunctionArn: functionArn,
-    memoryLimitInMB: '128',
-    logGroupName: `/aws/lambda/${functionName}`,
-    logStreamName: `[$LATEST]${awsRequestId}`,
-    callbackWaitsForEmptyEventLoop: true,
-    getRemainingTimeInMillis: () => Math.max(0, Math.round(deadline - performance.now())),
-  };
 }
 
 /** Avoids instanceof, because Jest gives each file its own Error. Any value can be thrown, even undefined. */

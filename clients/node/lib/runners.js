@@ -89,4 +89,4 @@ function detectRunner() {
   return forNodeTest();
 }
 
-module.exports = { beforeJestTests, detectRunner };
+module.exports = { beforeJestTests, detectRunner, jestState };

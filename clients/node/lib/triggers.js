@@ -1,17 +1,33 @@
 'use strict';
 
+const { URL } = require('node:url');
+const { LambdaFunction } = require('./function');
 const { Listener } = require('./listener');
+const { turns } = require('./turns');
 
 /** The handlers that are attached to the queues of an account, and how long each lasts. */
 class Triggers {
   #call;
+  #server;
+  #findVariables;
   #live = new Set();
+  #warnings = new Set();
   /** Stays true for createAccount, which knows no tests. */
   #inTest = true;
 
-  /** call(method, path, query, body) sends a request to the account's test tools. */
-  constructor(call) {
+  /**
+   * call(method, path, query, body) sends a request to the account's test tools, and findVariables(name) returns the
+   * variables for the handler of a template's function.
+   */
+  constructor({ endpoint, call, findVariables }) {
+    this.#server = new URL(endpoint).host;
     this.#call = call;
+    this.#findVariables = findVariables;
+  }
+
+  /** What the handlers have done since the last reset that would fail on AWS. */
+  get warnings() {
+    return [...this.#warnings];
   }
 
   /** Between tests, listeners let the process exit, because that is how a file ends under node:test. */
@@ -21,21 +37,36 @@ class Triggers {
   }
 
   async attach(queue, handler, members) {
-    const listener = new Listener(handler, () => trigger.attached);
+    // The first event can arrive before the handler is loaded
+    const listener = new Listener(async (event) => await (await loaded).invoke(event));
     const url = listener.listen();
     const post = async () =>
       await this.#call('POST', `queues/${encodeURIComponent(queue)}/triggers`, {}, { endpoint: await url, ...members });
-    const trigger = { listener, post, attached: post(), outlivesTests: !this.#inTest };
+    const trigger = { listener, post, attached: post(), outlivesTests: !this.#inTest, warned: new Set() };
     this.#live.add(trigger);
+    const loaded = trigger.attached.then((attached) =>
+      new LambdaFunction(attached, {
+        owner: this,
+        variables: attached.timeoutSeconds ? this.#findVariables(queue) : {}, // only a template's function has one
+        server: this.#server,
+        warn: (warning) => this.#warn(trigger, warning),
+      }).load(handler),
+    );
     try {
-      await trigger.attached;
+      await loaded;
     } catch (error) {
-      this.#live.delete(trigger);
-      listener.close();
+      await this.#stop(trigger).catch(() => {}); // fails again if the trigger was never attached
       throw error;
     }
     listener.keepProcessAlive(this.#inTest);
     return { stop: () => this.#stop(trigger) };
+  }
+
+  /** Prints a warning that comes too late for its test. Avoids console.warn, which Jest refuses after a file. */
+  #warn(trigger, warning) {
+    if (this.#live.has(trigger)) this.#warnings.add(warning);
+    else if (!trigger.warned.has(warning)) process.stderr.write(`Polyqueue warning: ${warning}\n`);
+    trigger.warned.add(warning);
   }
 
   async #stop(trigger) {
@@ -55,6 +86,8 @@ class Triggers {
 
   /** Attaches those again that outlive a test, because a reset removes all triggers from the server. */
   async afterReset() {
+    turns.end(this);
+    this.#warnings.clear();
     await Promise.all(
       [...this.#live]
         .filter(({ outlivesTests }) => outlivesTests)
@@ -66,6 +99,7 @@ class Triggers {
   closeListeners() {
     for (const { listener } of this.#live) listener.close();
     this.#live.clear();
+    turns.end(this);
   }
 }
 

@@ -35,7 +35,8 @@ test("a handler runs as the template's function", async (t) => {
   assert.equal(environment.QUEUE_URL, account.queueUrl('Orders'));
   assert.match(account.queueUrl('Jobs'), /\/Jobs$/);
   assert.ok(Object.isFrozen(environment));
-  assert.throws(() => Object.assign({}, environment), /Cannot read TABLE: .*template\.yaml:20:/);
+  assert.deepEqual({ ...environment }, { QUEUE_URL: environment.QUEUE_URL });
+  assert.throws(() => environment.TABLE, /Cannot read TABLE: .*template\.yaml:20:/);
 
   const bodies = [];
   await account.trigger('Billing', ({ Records: [record] }) => bodies.push(record.body ?? record.Sns.Message));

@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any, Literal
 
 from .trigger import Handler, Trigger
+from .variables import RESERVED, TURNS
 
 __tracebackhide__ = True  # pytest shows the line of the test, not those of this module
 
@@ -66,7 +67,7 @@ class CheckFailed(AssertionError):
 
 
 class PolyqueueWarning(UserWarning):
-    """A server warning about a test's account."""
+    """A warning about a test's account or its handlers."""
 
 
 _printed: set[str] = set()
@@ -146,7 +147,9 @@ class Polyqueue:
         if account not in (None, "default"):
             raise ValueError(f'account must be "default" or None, not {account!r}')
         self._server = _Connection(url)
+        self._report = _report
         self._triggers: list[Trigger] = []
+        self._handler_warnings: dict[str, None] = {}  # in order, and each only once
         self._oci_directory: tempfile.TemporaryDirectory[str] | None = None
         self._timeout = os.environ.get("POLYQUEUE_TIMEOUT") or "10s"
         self._reset_timeout = _first(reset_timeout, os.environ.get("POLYQUEUE_RESET_TIMEOUT") or "3s")
@@ -544,7 +547,7 @@ class Polyqueue:
         """Returns the environment variables that a template gives a function, with references resolved.
 
         The mapping is read-only. If a variable has no value, such as an import that no parameter supplies, reading it
-        or copying the mapping raises ValueError.
+        raises ValueError, and a copy leaves it out. :meth:`trigger` gives a handler these variables by itself.
 
         Args:
             function: the function's logical ID or name.
@@ -552,13 +555,30 @@ class Polyqueue:
         Raises:
             CheckFailed: if no template has this function.
         """
+        return _FunctionEnvironment(*self._find_environment(function))
+
+    def _find_environment(self, function: str) -> tuple[dict[str, str], dict[str, str]]:
         found = self._call("GET", f"functions/{_quote(function)}/environment")
-        return _FunctionEnvironment(found["variables"], found["unresolved"])
+        if missing := ", ".join(f"{name} ({reason})" for name, reason in found["unresolved"].items()):
+            self._report([f"The function {function} does not get these variables: {missing}"], [])
+        return found["variables"], found["unresolved"]
+
+    def _handler_variables(self, function: str) -> dict[str, str | None]:
+        """None stands for a variable without a value, which must not come from the shell instead."""
+        try:
+            variables, unresolved = self._find_environment(function)
+        except CheckFailed as failure:  # not even their names are known, and the handler may need none
+            reason = str(failure).partition("\n")[0]  # the rest is the account's latest activity
+            self._report([f"The function {function} gets no variables: {reason}"], [])
+            return {}
+        ours = self.sdk_environment
+        wanted = {**variables, **dict.fromkeys(unresolved)}
+        return {name: value for name, value in wanted.items() if name not in ours and not RESERVED.fullmatch(name)}
 
     def trigger(
         self,
         queue: str,
-        handler: Handler,
+        handler: Handler | str,
         *,
         batch_size: int | None = None,
         batching_window_seconds: int | None = None,
@@ -570,8 +590,10 @@ class Polyqueue:
 
         ``trigger("orders", handler, batch_size=5)``
 
-        Instead of a queue, you can name a template's function: ``trigger("Billing", handler)``. The handler then gets
-        that function's SQS and SNS events with the template's settings, so only ``concurrency`` can be set.
+        Instead of a queue, you can name a template's function: ``trigger("Billing", "billing.handler")``. The handler
+        then gets that function's SQS and SNS events with the template's settings, so only ``concurrency`` can be set.
+        ``os.environ`` has the function's variables while the handler is loaded and while it runs, so different
+        functions take turns. A handler that outlasts the function's ``Timeout`` is not cut off, but causes a warning.
 
         The trigger stops when the test ends or you call :meth:`reset`. If a class, module or session fixture attaches
         it, it lasts as long as that fixture.
@@ -581,7 +603,8 @@ class Polyqueue:
 
         Args:
             queue: the name or logical ID of a queue or function.
-            handler: a function that takes Lambda's event and context.
+            handler: a function that takes Lambda's event and context, or its name, such as "billing.handler". For a
+                name, each call loads the module afresh, but not the modules that it imports.
             batch_size: the maximum number of messages per event. Defaults to 10. A larger batch requires a batching
                 window.
             batching_window_seconds: how long to collect a batch, on the account's clock. Defaults to 0.
@@ -593,8 +616,8 @@ class Polyqueue:
         Raises:
             CheckFailed: if the server cannot reach this process, for example from a container or another machine.
         """
-        if not callable(handler):
-            raise TypeError(f"handler must be a function, not {handler.__class__.__name__}")
+        if not callable(handler) and not isinstance(handler, str):
+            raise TypeError(f"handler must be a function or its name, not {handler.__class__.__name__}")
         if isinstance(filters, str | Mapping):
             raise TypeError("filters must be a list of patterns")
         members = {
@@ -604,7 +627,15 @@ class Polyqueue:
             "FilterCriteria": {"Filters": [{"Pattern": pattern} for pattern in filters]} if filters else None,
             "concurrency": concurrency,
         }
-        trigger = Trigger(self._call, f"queues/{_quote(queue)}/triggers", members, handler)
+        trigger = Trigger(
+            self._call,
+            f"queues/{_quote(queue)}/triggers",
+            members,
+            handler,
+            owner=self,
+            find_variables=lambda: self._handler_variables(queue),
+            warn=self._handler_warnings.setdefault,
+        )
         self._triggers.append(trigger)
         return trigger
 
@@ -741,6 +772,8 @@ class Polyqueue:
                 trigger.stop()
         self._triggers = [trigger for trigger in self._triggers if not trigger._stopped]
         in_flight = int(self._call("POST", "reset", wait=_duration(self._reset_timeout))["inFlight"])
+        TURNS.end(self)
+        self._handler_warnings.clear()
         for trigger in self._triggers:  # the server has removed them too
             trigger._attach()
         return in_flight
@@ -750,13 +783,14 @@ class Polyqueue:
         return str(self._call("GET", "report")["message"])
 
     def warnings(self) -> list[str]:
-        """Returns the server's warnings about the account since the last reset. The fixture reports them to pytest."""
-        return list(self._call("GET", "warnings")["warnings"])
+        """Returns the warnings about the account and its handlers since the last reset. The fixture reports them."""
+        return [*self._call("GET", "warnings")["warnings"], *self._handler_warnings]
 
     def close(self) -> None:
         """Deletes the account, or resets the default accounts. The fixtures call this."""
         for trigger in self._triggers:
             trigger.stop()
+        TURNS.end(self)
         if self._oci_directory:
             self._oci_directory.cleanup()
         if self.account == "default":
@@ -815,13 +849,13 @@ class _FunctionEnvironment(Mapping[str, str]):
         return self._variables[name]
 
     def __contains__(self, name: object) -> bool:
-        return name in self._variables or name in self._unresolved
+        return name in self._variables
 
     def __iter__(self) -> Iterator[str]:
-        return iter(self._variables | self._unresolved)
+        return iter(self._variables)
 
     def __len__(self) -> int:
-        return len(self._variables) + len(self._unresolved)
+        return len(self._variables)
 
     def __repr__(self) -> str:
         return f"<environment {self._variables}, unresolved: {list(self._unresolved)}>"

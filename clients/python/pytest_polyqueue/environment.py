@@ -18,14 +18,8 @@ import pytest
 
 from .client import Polyqueue, endpoint_variables
 from .hosts import refusing_queue_hosts
+from .variables import OVERRIDING, assign
 
-# The variables that would select other credentials, or make SDKs ignore our endpoints
-OVERRIDING = re.compile(
-    r"AWS_(IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE"
-    r"|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)"
-    r"|(ALIBABA_?CLOUD|ALICLOUD)_(ACCESS_KEY.*|SECRET_KEY|SECURITY_TOKEN|PROFILE"
-    r"|ROLE_.*|OIDC_.*|CREDENTIALS_.*|ECS_METADATA)"
-)
 DUMMY_KEYS = {
     "AWS_ACCESS_KEY_ID": "polyqueue-dummy",
     "AWS_SECRET_ACCESS_KEY": "polyqueue-dummy",
@@ -93,19 +87,11 @@ def _credentials(variables: Mapping[str, str]) -> Iterator[None]:
 def _variables(values: Mapping[str, str | None]) -> Iterator[None]:
     """Sets variables, or unsets those that are None. Restores those that nobody else has changed meanwhile."""
     earlier = {name: os.environ.get(name) for name in values}
-    _assign(values)
+    assign(values)
     try:
         yield
     finally:
-        _assign({name: value for name, value in earlier.items() if os.environ.get(name) == values[name]})
-
-
-def _assign(values: Mapping[str, str | None]) -> None:
-    for name, value in values.items():
-        if value is None:
-            os.environ.pop(name, None)
-        else:
-            os.environ[name] = value
+        assign({name: value for name, value in earlier.items() if os.environ.get(name) == values[name]})
 
 
 def _child_path() -> dict[str, str]:

@@ -356,7 +356,7 @@ def polyqueue_session(pytestconfig: pytest.Config) -> Polyqueue:
 def polyqueue(request: pytest.FixtureRequest) -> Iterator[Polyqueue]:
     """The test's account, with its clock, faults and checks. The AWS_* and ALIBABA_CLOUD_* variables point at it.
 
-    After the test, a shared account is reset, and an account created for this test is deleted. Each server warning
+    After the test, a shared account is reset, and an account created for this test is deleted. Each warning
     about the account is reported as a ``PolyqueueWarning``.
     """
     run = request.config.stash[RUN]

@@ -3,22 +3,26 @@
 import contextlib
 import decimal
 import http.server
+import importlib.util
 import json
 import secrets
 import socketserver
+import sys
 import threading
 import time
 import traceback
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
+
+from .variables import TURNS
 
 __tracebackhide__ = True  # pytest shows the line of the test, not those of this module
 
 Handler = Callable[[Any, Any], object]
 """A Lambda handler, which takes the event and a :class:`LambdaContext`."""
 
-TIMEOUT_SECONDS = 900  # after which the server counts an invocation as failed
+TIMEOUT_SECONDS = 900  # without a template. After this time, the server counts an invocation as failed
 STOP_POLL_SECONDS = 0.02
 
 
@@ -31,33 +35,50 @@ class LambdaContext:
     client_context = None
     tenant_id = None
 
-    def __init__(self, function_name: str, invoked_function_arn: str) -> None:
+    def __init__(self, function_name: str, invoked_function_arn: str, timeout_seconds: int = TIMEOUT_SECONDS) -> None:
         self.function_name = function_name
         self.invoked_function_arn = invoked_function_arn
         self.aws_request_id = str(uuid.uuid4())
         self.log_group_name = f"/aws/lambda/{function_name}"
         self.log_stream_name = f"[{self.function_version}]{self.aws_request_id}"
-        self._deadline = time.monotonic() + TIMEOUT_SECONDS
+        self._deadline = time.monotonic() + timeout_seconds
 
     def get_remaining_time_in_millis(self) -> int:
-        """Returns the milliseconds left until the 15-minute timeout, in real time."""
+        """Returns the milliseconds left of the template's ``Timeout``, or else of 15 minutes, in real time."""
         return max(0, round((self._deadline - time.monotonic()) * 1000))
 
 
 class Trigger:
     """A handler attached to a queue by :meth:`Polyqueue.trigger`. In a ``with`` block, it stops on exit."""
 
-    def __init__(self, call: Callable[..., Any], path: str, members: dict[str, Any], handler: Handler) -> None:
-        self._call, self._path, self._members, self._handler = call, path, members, handler
-        self._attaching = threading.Lock()  # the first event can arrive before the function's name does
+    def __init__(
+        self,
+        call: Callable[..., Any],
+        path: str,
+        members: dict[str, Any],
+        handler: Handler | str,
+        *,
+        owner: object,
+        find_variables: Callable[[], Mapping[str, str | None]],
+        warn: Callable[[str], None],
+    ) -> None:
+        self._call, self._path, self._members, self._owner, self._warn = call, path, members, owner, warn
+        self._attaching = threading.RLock()  # the first event can arrive before the function's name and handler do
+        self._handler: Handler | None = None
         self._stopped = False
         self._outlives_tests = False
         self._listener = _Listener(self._invoke)
-        try:
+        with self._attaching, contextlib.ExitStack() as undo:
+            undo.callback(self._listener.close)
             self._attach()
-        except BaseException:
-            self._listener.close()
-            raise
+            undo.callback(call, "DELETE", f"triggers/{self._attached['id']}")
+            # Only a template's function has a timeout
+            self._variables = find_variables() if self._attached.get("timeoutSeconds") else {}
+            if isinstance(handler, str):
+                with TURNS.take(owner, self._attached["functionName"], self._variables):
+                    handler = _load(handler)
+            self._handler = handler
+            undo.pop_all()
 
     def __enter__(self) -> "Trigger":
         return self
@@ -78,8 +99,46 @@ class Trigger:
 
     def _invoke(self, event: bytes) -> str:
         with self._attaching:
-            context = LambdaContext(self._attached["functionName"], self._attached["functionArn"])
-        return json.dumps(self._handler(json.loads(event), context), default=_decimal_as_number)
+            name, arn = self._attached["functionName"], self._attached["functionArn"]
+            timeout = self._attached.get("timeoutSeconds") or TIMEOUT_SECONDS
+        if self._handler is None:
+            raise RuntimeError(f"The handler of {name} could not be loaded")
+        warning = (
+            f"The function {name} ran longer than its Timeout of {timeout} s. AWS would stop it and retry the event"
+        )
+        overdue = threading.Timer(timeout, self._warn, [warning])  # the handler may never return
+        overdue.daemon = True
+        with TURNS.take(self._owner, name, self._variables):
+            overdue.start()
+            try:
+                result = self._handler(json.loads(event), LambdaContext(name, arn, timeout))
+            finally:
+                overdue.cancel()
+        return json.dumps(result, default=_decimal_as_number)
+
+
+def _load(handler: str) -> Handler:
+    """Runs a new copy of the module in "orders/app.handler". Code that imports the module does not get that copy."""
+    name, _, attribute = handler.replace("/", ".").rpartition(".")
+    spec = importlib.util.find_spec(name) if name else None
+    if not spec or not spec.loader:
+        raise ModuleNotFoundError(
+            f'Cannot find the module of the handler "{handler}". Write it as "module.function", and add the'
+            " module's directory to pytest's pythonpath"
+        )
+    module = importlib.util.module_from_spec(spec)
+    earlier = sys.modules.get(name)
+    sys.modules[name] = module  # dataclasses and circular imports look for it there
+    try:
+        spec.loader.exec_module(module)
+    finally:
+        sys.modules.pop(name, None)
+        if earlier:
+            sys.modules[name] = earlier
+    function: Handler = getattr(module, attribute)
+    if not callable(function):
+        raise TypeError(f"{handler} must be a function, not {function.__class__.__name__}")
+    return function
 
 
 def _decimal_as_number(value: object) -> float:

@@ -20,11 +20,10 @@ def test_a_handler_runs_as_the_templates_function():
         environment = account.environment("Billing")
         assert environment["QUEUE_URL"] == account.queue_url("Orders") == account.queue_url("orders-test")
         assert account.queue_url("Jobs").endswith("/Jobs")
-        assert "TABLE" in environment
+        assert dict(environment) == {"QUEUE_URL": environment["QUEUE_URL"]}
         assert environment.get("OTHER") is None
-        for read in (lambda: environment.get("TABLE"), lambda: dict(environment)):
-            with pytest.raises(ValueError, match=r"Cannot read TABLE: .*template.yaml:20:"):
-                read()
+        with pytest.raises(ValueError, match=r"Cannot read TABLE: .*template.yaml:20:"):
+            environment.get("TABLE")
 
         records = queue.Queue()
         account.trigger("Billing", lambda event, context: records.put(event["Records"][0]))

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param environment a function's variables. Queue URLs have the form that they have on AWS
  * @param unresolved for each variable without a value, where and why. The key {@link #ALL_VARIABLES} means that not
  *     even the variables' names are known
+ * @param timeoutSeconds a function's {@code Timeout}; 0 for a queue or topic
  */
 public record TemplateResource(
         Kind kind,
@@ -19,7 +20,8 @@ public record TemplateResource(
         String logicalId,
         String name,
         Map<String, String> environment,
-        Map<String, String> unresolved) {
+        Map<String, String> unresolved,
+        int timeoutSeconds) {
 
     public static final String ALL_VARIABLES = "";
 

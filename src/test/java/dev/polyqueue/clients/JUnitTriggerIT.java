@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.amazonaws.services.lambda.runtime.Context;
+import com.amazonaws.services.lambda.runtime.RequestHandler;
 import com.amazonaws.services.lambda.runtime.events.SQSBatchResponse;
 import com.amazonaws.services.lambda.runtime.events.SQSBatchResponse.BatchItemFailure;
 import com.amazonaws.services.lambda.runtime.events.SQSEvent;
@@ -35,6 +36,9 @@ import java.util.concurrent.Phaser;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.ClassPathResource;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.sns.SnsClient;
@@ -45,6 +49,24 @@ import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
 class JUnitTriggerIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static final String FUNCTIONS = """
+            Transform: AWS::Serverless-2016-10-31
+            Globals: {Function: {Timeout: 600}}
+            Resources:
+              Jobs: {Type: AWS::SQS::Queue}
+              Orders: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: 600}}
+              Slow:
+                Type: AWS::Serverless::Function
+                Properties:
+                  Timeout: 1
+                  Events: {Job: {Type: SQS, Properties: {Queue: !GetAtt Jobs.Arn}}}
+              Forwarding:
+                Type: AWS::Serverless::Function
+                Properties:
+                  Environment: {Variables: {QUEUE_URL: !Ref Jobs, TOKEN: '{{resolve:secretsmanager:x}}'}}
+                  Events: {Order: {Type: SQS, Properties: {Queue: !GetAtt Orders.Arn}}}
+            """;
 
     private final Polyqueue polyqueue =
             Polyqueue.createAccount(URI.create(TestServer.shared().url()), "sqs: {queues: [{name: orders}]}");
@@ -85,9 +107,8 @@ class JUnitTriggerIT {
             Map<String, String> environment = account.environment("Billing");
             assertThat(environment.get("QUEUE_URL")).isEqualTo(account.queueUrl("Orders"));
             assertThat(account.queueUrl("Jobs")).endsWith("/Jobs");
-            assertThat(environment.keySet()).containsExactly("QUEUE_URL", "TABLE");
             assertThatThrownBy(() -> environment.getOrDefault("TABLE", "")).hasMessageContaining(":20:");
-            assertThatThrownBy(() -> new HashMap<>(environment)).hasMessageStartingWith("Cannot read TABLE");
+            assertThat(new HashMap<>(environment)).containsOnlyKeys("QUEUE_URL");
             assertThatThrownBy(environment::clear).isInstanceOf(UnsupportedOperationException.class);
 
             CompletableFuture<byte[]> event = new CompletableFuture<>();
@@ -95,6 +116,72 @@ class JUnitTriggerIT {
             sns.publish(publish -> publish.topicArn(account.topicArn("News")).message("extra"));
 
             assertThat(event.get(1, MINUTES)).asString(UTF_8).contains("aws:sns", "extra");
+        } finally {
+            account.deleteAccount();
+        }
+    }
+
+    /** The guide to templates quotes this. */
+    static class Forwarding implements RequestHandler<SQSEvent, String> {
+
+        private final String queueUrl;
+
+        public Forwarding() { // Lambda calls this one
+            this(System.getenv());
+        }
+
+        Forwarding(Map<String, String> environment) {
+            queueUrl = environment.getOrDefault("QUEUE_URL", "");
+        }
+
+        @Override
+        public String handleRequest(SQSEvent event, Context context) {
+            return queueUrl;
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void oneNoteNamesTheVariablesWithoutAValue(CapturedOutput output) {
+        Polyqueue account = Polyqueue.createAccount(polyqueue.endpoint(), FUNCTIONS);
+        try {
+            assertThat(account.environment("Slow")).isEmpty();
+            assertThat(Map.copyOf(account.environment("Forwarding"))).containsOnlyKeys("QUEUE_URL");
+            account.trigger("Forwarding", handler(new Forwarding(account.environment("Forwarding"))));
+
+            assertThat(output.getErr().lines().filter(line -> line.contains("does not get")))
+                    .singleElement()
+                    .asString()
+                    .contains("Forwarding", "TOKEN", "Set secretsmanager:x");
+        } finally {
+            account.deleteAccount();
+        }
+    }
+
+    @Test
+    void onlyAHandlerThatOutlastsItsTimeoutCausesAWarning() {
+        Polyqueue account = Polyqueue.createAccount(polyqueue.endpoint(), FUNCTIONS);
+        try (SqsClient client = JUnitClientIT.client(account)) {
+            List<Integer> remaining = new CopyOnWriteArrayList<>();
+            account.trigger("Forwarding", handler((event, context) -> {
+                remaining.add(context.getRemainingTimeInMillis());
+                return "done";
+            }));
+            client.sendMessage(send -> send.queueUrl(account.queueUrl("Orders")).messageBody("a"));
+            account.expect(deleted("Orders"), PATIENCE);
+            assertThat(remaining.get(0)).isBetween(500_000, 600_000);
+            assertThat(account.warnings()).isEmpty();
+
+            account.trigger("Slow", handler((event, context) -> {
+                await().atMost(PATIENCE).until(() -> !account.warnings().isEmpty());
+                return "done";
+            }));
+            client.sendMessage(send -> send.queueUrl(account.queueUrl("Jobs")).messageBody("a"));
+
+            account.expect(deleted("Jobs"), PATIENCE);
+            assertThat(account.warnings()).singleElement().asString().contains("Slow", "Timeout of 1 s");
+            account.reset();
+            assertThat(account.warnings()).isEmpty();
         } finally {
             account.deleteAccount();
         }

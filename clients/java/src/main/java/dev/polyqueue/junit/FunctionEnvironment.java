@@ -3,51 +3,44 @@ package dev.polyqueue.junit;
 import com.grack.nanojson.JsonObject;
 import java.util.AbstractMap;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** A function's environment variables. Every way to read an unresolved variable's value goes through its entry. */
+/** A function's environment variables. A copy leaves out those without a value, but asking for one of them fails. */
 final class FunctionEnvironment extends AbstractMap<String, String> {
 
-    private final Set<Map.Entry<String, String>> entries = new LinkedHashSet<>();
+    private final Map<String, String> variables = new LinkedHashMap<>();
+    private final Map<String, String> unresolved = new LinkedHashMap<>();
 
     FunctionEnvironment(JsonObject json) {
-        json.getObject("variables")
-                .forEach((name, value) -> entries.add(new SimpleImmutableEntry<>(name, value.toString())));
-        json.getObject("unresolved").forEach((name, reason) -> entries.add(new Unresolved(name, reason.toString())));
+        json.getObject("variables").forEach((name, value) -> variables.put(name, value.toString()));
+        json.getObject("unresolved").forEach((name, reason) -> unresolved.put(name, reason.toString()));
+    }
+
+    /** Names the variables without a value, and says how to supply each. */
+    Optional<String> note(String function) {
+        return unresolved.isEmpty()
+                ? Optional.empty()
+                : Optional.of(unresolved.entrySet().stream()
+                        .map(each -> each.getKey() + " (" + each.getValue() + ")")
+                        .collect(Collectors.joining(
+                                ", ", "The function " + function + " does not get these variables: ", "")));
+    }
+
+    @Override
+    public @Nullable String get(@Nullable Object name) {
+        if (unresolved.containsKey(name)) {
+            throw new IllegalStateException("Cannot read " + name + ": " + unresolved.get(name));
+        }
+        return variables.get(name);
     }
 
     @Override
     public Set<Map.Entry<String, String>> entrySet() {
-        return Collections.unmodifiableSet(entries);
-    }
-
-    @Override
-    public String toString() {
-        return entries.toString();
-    }
-
-    private record Unresolved(String name, String reason) implements Map.Entry<String, String> {
-
-        @Override
-        public String getKey() {
-            return name;
-        }
-
-        @Override
-        public String getValue() {
-            throw new IllegalStateException("Cannot read " + name + ": " + reason);
-        }
-
-        @Override
-        public String setValue(String value) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public String toString() {
-            return name + " (unresolved)";
-        }
+        return Collections.unmodifiableMap(variables).entrySet();
     }
 }

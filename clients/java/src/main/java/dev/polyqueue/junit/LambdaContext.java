@@ -5,15 +5,11 @@ import com.amazonaws.services.lambda.runtime.CognitoIdentity;
 import com.amazonaws.services.lambda.runtime.Context;
 import com.amazonaws.services.lambda.runtime.LambdaLogger;
 import com.amazonaws.services.lambda.runtime.LambdaRuntime;
-import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The context of one invocation. */
 final class LambdaContext implements Context {
-
-    /** After this time, the server counts an invocation as failed. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
     private static final int MEMORY_MB = 512;
 
@@ -72,8 +68,8 @@ final class LambdaContext implements Context {
 
     @Override
     public int getRemainingTimeInMillis() {
-        return (int)
-                Math.max(0, TIMEOUT.minusNanos(System.nanoTime() - startNanos).toMillis());
+        return (int) Math.max(
+                0, function.timeout().minusNanos(System.nanoTime() - startNanos).toMillis());
     }
 
     @Override

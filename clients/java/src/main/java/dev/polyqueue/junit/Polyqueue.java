@@ -179,16 +179,20 @@ public final class Polyqueue {
     }
 
     /**
-     * The environment variables that a template gives a function, with references resolved for this account.
+     * The environment variables that a template gives a function, with references resolved for this account. Java
+     * cannot set variables, so pass them to your handler: {@code new Billing(polyqueue.environment("Billing"))}.
      *
      * @param function the function's logical ID or name
      * @return a read-only map. If a variable has no value, such as an import that no {@linkplain
-     *     PolyqueueTest#parameters parameter} supplies, reading it or copying the map throws {@link
-     *     IllegalStateException}
+     *     PolyqueueTest#parameters parameter} supplies, {@code get} throws {@link IllegalStateException}, and a
+     *     copy of the map leaves it out
      * @throws AssertionError if no template has this function
      */
     public Map<String, String> environment(String function) {
-        return new FunctionEnvironment(tools.get("functions/" + encode(function) + "/environment", Map.of()));
+        FunctionEnvironment environment =
+                new FunctionEnvironment(tools.get("functions/" + encode(function) + "/environment", Map.of()));
+        environment.note(function).ifPresent(note -> QueueFile.printOnce("Polyqueue: " + note));
+        return environment;
     }
 
     /**
@@ -374,7 +378,8 @@ public final class Polyqueue {
      *
      * <p>Instead of a queue, you can name a template's function: {@code trigger("Billing", handler(new Billing()))}.
      * The handler then gets that function's SQS and SNS events with the template's settings, so only
-     * {@link TriggerSpec#concurrency} can be set. SNS events need a {@link TriggerSpec#streamHandler}.
+     * {@link TriggerSpec#concurrency} can be set. SNS events need a {@link TriggerSpec#streamHandler}. A handler that
+     * outlasts the function's {@code Timeout} is not cut off, but causes a {@linkplain #warnings warning}.
      *
      * <p>The trigger stops when the test ends or you call {@link #reset}. If you attach it for a whole class, such as
      * in a {@code @BeforeAll} method, it lasts as long as that class.
@@ -453,11 +458,11 @@ public final class Polyqueue {
     }
 
     /**
-     * The server's warnings about the account since the last reset, such as a delivery that AWS would reject.
+     * The warnings about the account and its handlers since the last reset, such as a delivery that AWS would reject.
      * {@link PolyqueueTest} prints them after each test.
      */
     public List<String> warnings() {
-        return tools.get("warnings", Map.of()).getArray("warnings").stream()
+        return Stream.concat(tools.get("warnings", Map.of()).getArray("warnings").stream(), triggers.warnings())
                 .map(String::valueOf)
                 .toList();
     }

@@ -92,7 +92,7 @@ record QueueFile(Map<String, String> texts, Map<String, String> parameters) {
         return account;
     }
 
-    private static void printOnce(String line) {
+    static void printOnce(String line) {
         if (printed.add(line)) {
             System.err.println(line);
         }

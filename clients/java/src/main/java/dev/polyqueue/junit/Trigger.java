@@ -1,10 +1,15 @@
 package dev.polyqueue.junit;
 
 import com.grack.nanojson.JsonObject;
+import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** A handler that was {@linkplain Polyqueue#trigger attached} to a queue. */
 public final class Trigger implements AutoCloseable {
+
+    /** For a handler without a template. After this time, the server counts an invocation as failed. */
+    private static final int LONGEST_TIMEOUT_SECONDS = 900;
 
     private final TestTools tools;
     private final String queue;
@@ -13,11 +18,11 @@ public final class Trigger implements AutoCloseable {
     private JsonObject attached = new JsonObject();
     private boolean closed;
 
-    Trigger(TestTools tools, String queue, TriggerSpec spec) {
+    Trigger(TestTools tools, String queue, TriggerSpec spec, Consumer<String> warn) {
         this.tools = tools;
         this.queue = queue;
         this.members = spec.members();
-        this.listener = new TriggerListener(spec.invoked(), this::function);
+        this.listener = new TriggerListener(spec.invoked(), this::function, warn);
     }
 
     /** Also after a reset, which removes all triggers from the server. */
@@ -38,7 +43,10 @@ public final class Trigger implements AutoCloseable {
 
     /** Waits for {@link #attach}, because the first event can arrive before the function's name does. */
     private synchronized TriggerListener.Function function() {
-        return new TriggerListener.Function(attached.getString("functionName"), attached.getString("functionArn"));
+        return new TriggerListener.Function(
+                attached.getString("functionName"),
+                attached.getString("functionArn"),
+                Duration.ofSeconds(attached.getInt("timeoutSeconds", LONGEST_TIMEOUT_SECONDS)));
     }
 
     /** Stops the trigger before the test ends. Running invocations finish, and their results still apply. */

@@ -12,10 +12,14 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -27,8 +31,8 @@ final class TriggerListener implements AutoCloseable {
         void handle(InputStream event, OutputStream result, Function function) throws IOException;
     }
 
-    /** The function that the server has made up for a handler. */
-    record Function(String name, String arn) {}
+    /** A template's function, or one that the server has made up for a handler. */
+    record Function(String name, String arn, Duration timeout) {}
 
     private static final System.Logger log = System.getLogger(Trigger.class.getName());
     private static final String LOOPBACK = "127.0.0.1";
@@ -42,11 +46,13 @@ final class TriggerListener implements AutoCloseable {
 
     private final Handler handler;
     private final Supplier<Function> function;
+    private final Consumer<String> warn;
     private final HttpServer server;
 
-    TriggerListener(Handler handler, Supplier<Function> function) {
+    TriggerListener(Handler handler, Supplier<Function> function, Consumer<String> warn) {
         this.handler = handler;
         this.function = function;
+        this.warn = warn;
         try {
             server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
         } catch (IOException e) {
@@ -107,8 +113,27 @@ final class TriggerListener implements AutoCloseable {
 
     private byte[] invoke(byte[] event) throws IOException {
         ByteArrayOutputStream result = new ByteArrayOutputStream();
-        handler.handle(new ByteArrayInputStream(event), result, function.get());
+        Function invoked = function.get();
+        CompletableFuture<Boolean> inTime = warnAtTimeout(invoked);
+        try {
+            handler.handle(new ByteArrayInputStream(event), result, invoked);
+        } finally {
+            inTime.complete(true);
+        }
         return result.toByteArray();
+    }
+
+    /** Warns unless the result is completed in time. It does not wait for the handler, which may never return. */
+    private CompletableFuture<Boolean> warnAtTimeout(Function invoked) {
+        long seconds = invoked.timeout().toSeconds();
+        CompletableFuture<Boolean> inTime = new CompletableFuture<>();
+        var unused = inTime.completeOnTimeout(false, seconds, TimeUnit.SECONDS).thenAccept(returned -> {
+            if (!returned) {
+                warn.accept("The function " + invoked.name() + " ran longer than its Timeout of " + seconds
+                        + " s. AWS would stop it and retry the event");
+            }
+        });
+        return inTime;
     }
 
     private static byte[] describe(Throwable failure) {

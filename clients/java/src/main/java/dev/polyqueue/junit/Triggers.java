@@ -2,7 +2,10 @@ package dev.polyqueue.junit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The triggers of an account, and how long each lasts. */
@@ -11,6 +14,7 @@ final class Triggers {
     private final TestTools tools;
     private final List<Trigger> ofTest = new ArrayList<>();
     private final List<Trigger> ofClasses = new ArrayList<>();
+    private final Set<String> warnings = new CopyOnWriteArraySet<>();
 
     /** Null while triggers belong to a test. */
     private @Nullable Consumer<Trigger> closeWithClass;
@@ -31,7 +35,7 @@ final class Triggers {
     }
 
     synchronized Trigger attach(String queue, TriggerSpec spec) {
-        Trigger trigger = new Trigger(tools, queue, spec);
+        Trigger trigger = new Trigger(tools, queue, spec, warnings::add);
         trigger.attach();
         if (closeWithClass == null) {
             ofTest.add(trigger);
@@ -42,11 +46,17 @@ final class Triggers {
         return trigger;
     }
 
+    /** What the handlers have done since the last reset that would fail on AWS. */
+    Stream<String> warnings() {
+        return warnings.stream();
+    }
+
     synchronized void beforeReset() {
         close(ofTest);
     }
 
     synchronized void afterReset() {
+        warnings.clear();
         ofClasses.forEach(Trigger::attach);
     }
 

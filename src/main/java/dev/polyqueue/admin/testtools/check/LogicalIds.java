@@ -39,6 +39,16 @@ record LogicalIds(List<TemplateResource> resources) {
         return id == null ? null : find(id, kinds).map(TemplateResource::name).orElse(id);
     }
 
+    /** The timeout in seconds of the function with this physical name; null if no template declares it. */
+    @Nullable
+    Integer timeoutOf(String function) {
+        return of(Kind.FUNCTION)
+                .filter(each -> each.name().equals(function))
+                .map(TemplateResource::timeoutSeconds)
+                .findFirst()
+                .orElse(null);
+    }
+
     /** The logical IDs in their shortest form, for suggestions. */
     List<String> all(Kind kind) {
         return of(kind).map(TemplateResource::shortId).distinct().toList();

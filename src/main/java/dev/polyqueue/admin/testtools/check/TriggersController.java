@@ -65,12 +65,17 @@ class TriggersController {
     /**
      * @param id for a queue, the UUID of the event source mapping
      * @param functionName for a queue, a name that the server generated
+     * @param timeoutSeconds only for a template's function: its {@code Timeout}, which never cuts off the handler
      */
-    record AttachedTrigger(UUID id, String functionName, String functionArn) {
+    record AttachedTrigger(
+            UUID id,
+            String functionName,
+            String functionArn,
+            @Nullable Integer timeoutSeconds) {
 
-        static AttachedTrigger of(UUID id, FunctionKey function) {
+        static AttachedTrigger of(UUID id, FunctionKey function, @Nullable Integer timeoutSeconds) {
             return new AttachedTrigger(
-                    id, function.name(), FunctionArn.of(function).toString());
+                    id, function.name(), FunctionArn.of(function).toString(), timeoutSeconds);
         }
     }
 
@@ -109,11 +114,12 @@ class TriggersController {
         return () -> {
             FunctionKey function = database.call(() -> functions.findDeclared(accounts.names(), name, region));
             if (function != null) {
-                return AttachedTrigger.of(triggers.attach(function, request), function);
+                LogicalIds ids = database.query(() -> sources.logicalIds(accounts.names()));
+                return AttachedTrigger.of(triggers.attach(function, request), function, ids.timeoutOf(function.name()));
             }
             QueueKey queue = database.call(() -> sources.requireSqsQueue(accounts.names(), name, region));
             var mapping = triggers.attach(queue, request);
-            return AttachedTrigger.of(mapping.id(), mapping.function());
+            return AttachedTrigger.of(mapping.id(), mapping.function(), null);
         };
     }
 

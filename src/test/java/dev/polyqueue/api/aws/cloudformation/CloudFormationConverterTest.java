@@ -269,6 +269,10 @@ class CloudFormationConverterTest {
         assertThat(function.environment())
                 .isEqualTo(Map.of("A", "global", "E", "orders", "B", "arn:aws:iam::111122223333:role/FRole"));
         assertThat(function.unresolved()).containsOnlyKeys("C");
+        assertThat(converted.resources())
+                .filteredOn(resource -> resource.kind() == TemplateResource.Kind.FUNCTION)
+                .extracting(TemplateResource::timeoutSeconds)
+                .containsExactly(20, 3);
         assertThat(converted.warnings()).isEmpty();
     }
 

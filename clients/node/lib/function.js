@@ -1,0 +1,144 @@
+'use strict';
+// Loads and runs a handler as Lambda's runtime would, and warns about what works here but not there.
+
+const { randomUUID } = require('node:crypto');
+const { existsSync, realpathSync } = require('node:fs');
+const path = require('node:path');
+const { performance } = require('node:perf_hooks'); // fake timers replace only the global one
+const { clearTimeout, setTimeout } = require('node:timers');
+const { pathToFileURL } = require('node:url');
+const { watchRequests } = require('./hosts');
+const { jestState } = require('./runners');
+const { turns } = require('./turns');
+
+/** Without a template. After this time, the server counts an invocation as failed. */
+const TIMEOUT_SECONDS = 900;
+const CALLBACK_PARAMETERS = 3;
+const EXTENSIONS = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
+
+class LambdaFunction {
+  #turn;
+  #arn;
+  #timeout;
+  #server;
+  #warn;
+  #handler;
+  #running = 0;
+
+  /** The first argument is the server's description of the trigger. `server` is that server's host and port. */
+  constructor({ functionName, functionArn, timeoutSeconds }, { owner, variables, server, warn }) {
+    this.#turn = { owner, name: functionName, variables };
+    this.#arn = functionArn;
+    this.#timeout = timeoutSeconds ?? TIMEOUT_SECONDS;
+    this.#server = server;
+    this.#warn = (text) => warn(`The function ${functionName} ${text}`);
+  }
+
+  /** Takes a function, or its name. */
+  async load(handler) {
+    this.#handler = typeof handler === 'string' ? await turns.take(this.#turn, () => loadAfresh(handler)) : handler;
+    return this;
+  }
+
+  invoke(event) {
+    return turns.take(this.#turn, async () => {
+      const context = createContext(this.#turn.name, this.#arn, this.#timeout);
+      const overdue = () =>
+        this.#warn(`ran longer than its Timeout of ${this.#timeout} s. AWS would stop it and retry the event`);
+      const timer = setTimeout(overdue, this.#timeout * 1000).unref(); // the handler may never return
+      this.#running++;
+      try {
+        return await this.#call(event, context);
+      } finally {
+        this.#running--;
+        clearTimeout(timer);
+        if (context.getRemainingTimeInMillis() === 0) overdue(); // no timer fires while a handler blocks
+      }
+    });
+  }
+
+  #call(event, context) {
+    let isAsync = false;
+    let calledBack = false;
+    // Without a promise, Lambda waits for the event loop to empty. And a later invocation thaws what was frozen
+    const onRequest = (host) => {
+      if (host === this.#server && isAsync && this.#running === 0)
+        this.#warn(
+          'called Polyqueue after its handler had returned. AWS would freeze that work.' +
+            ' Await every promise, and note that forEach does not',
+        );
+    };
+    return new Promise((resolve, reject) => {
+      const callback = (error, result) => {
+        calledBack = true;
+        if (error === undefined || error === null) resolve(result);
+        else reject(error);
+      };
+      const returned = watchRequests(onRequest, this.#handler, event, context, callback);
+      isAsync = typeof returned?.then === 'function';
+      if (isAsync) {
+        returned.then(resolve, reject);
+      } else if (this.#handler.length < CALLBACK_PARAMETERS && !calledBack) {
+        if (returned?.batchItemFailures !== undefined)
+          this.#warn(
+            'returned batchItemFailures in a plain object. AWS would ignore that result, and delete the failed' +
+              ' messages. Make the handler async',
+          );
+        resolve(returned);
+      }
+    });
+  }
+}
+
+/** Runs a new copy of the module in 'src/orders.handler'. Code that imports the module does not get that copy. */
+async function loadAfresh(handler) {
+  const suffix = path.extname(handler);
+  const stem = path.resolve(handler.slice(0, handler.length - suffix.length));
+  const file = suffix && EXTENSIONS.map((extension) => stem + extension).find((each) => existsSync(each));
+  if (!file)
+    throw new TypeError(
+      `Cannot find the module of the handler '${handler}' in ${process.cwd()}. Write it as 'directory/module.export'`,
+    );
+  const exported = await (jestState() ? requireInJest : importAfresh)(realpathSync(file));
+  const name = suffix.slice(1);
+  const found = exported[name] ?? exported.default?.[name];
+  if (typeof found !== 'function') throw new TypeError(`${file} exports no function named ${name}`);
+  return found;
+}
+
+/** Jest has its own module registry, and import() needs a flag there. */
+function requireInJest(file) {
+  let exported;
+  require('@jest/globals').jest.isolateModules(() => void (exported = require(file)));
+  return exported;
+}
+
+/** Node caches an ES module by its URL, and a CommonJS module by its file. */
+async function importAfresh(file) {
+  const earlier = require.cache[file];
+  delete require.cache[file];
+  try {
+    return await import(`${pathToFileURL(file)}?${randomUUID()}`);
+  } finally {
+    if (earlier) require.cache[file] = earlier;
+    else delete require.cache[file];
+  }
+}
+
+function createContext(functionName, functionArn, timeoutSeconds) {
+  const awsRequestId = randomUUID();
+  const deadline = performance.now() + timeoutSeconds * 1000;
+  return {
+    awsRequestId,
+    functionName,
+    functionVersion: '$LATEST',
+    invokedFunctionArn: functionArn,
+    memoryLimitInMB: '128',
+    logGroupName: `/aws/lambda/${functionName}`,
+    logStreamName: `[$LATEST]${awsRequestId}`,
+    callbackWaitsForEmptyEventLoop: true,
+    getRemainingTimeInMillis: () => Math.max(0, Math.round(deadline - performance.now())),
+  };
+}
+
+module.exports = { LambdaFunction };

@@ -1,0 +1,212 @@
+// The variables and the timeout that a template gives a handler, and the warnings about handlers.
+const assert = require('node:assert/strict');
+const path = require('node:path');
+const { test } = require('node:test');
+const { setTimeout } = require('node:timers/promises');
+const { SQS } = require('@aws-sdk/client-sqs');
+const { createAccount } = require('..');
+const { createProject, JEST, VITEST } = require('./support');
+
+process.env.POLYQUEUE_TIMEOUT = '60s';
+
+function setUp(t) {
+  const account = createAccount({ queues: path.join(__dirname, 'project/functions.yaml'), resetTimeout: '0s' });
+  t.after(() => account.close());
+  const sqs = new SQS(account.aws);
+  return { account, send: (name) => sqs.sendMessage({ QueueUrl: account.queueUrl(name), MessageBody: 'a' }) };
+}
+
+function latch() {
+  let open;
+  return { opened: new Promise((resolve) => (open = resolve)), open };
+}
+
+test('neither the shell nor the template supplies what it must not', async (t) => {
+  const written = t.mock.method(process.stderr, 'write', () => true).mock;
+  const { account, send } = setUp(t);
+  process.env.TOKEN = 'real';
+  t.after(() => delete process.env.TOKEN);
+  const earlier = { ...process.env };
+  let seen;
+  account.environment('Second');
+  account.environment('First');
+  await account.trigger('First', () => void (seen = { ...process.env }));
+  await send('A');
+  await account.expect('A', 'deleted');
+
+  assert.deepEqual(
+    [seen.QUEUE_URL, seen.TOKEN, seen.AWS_PROFILE, seen.AWS_ENDPOINT_URL_SQS],
+    [account.queueUrl('OutA'), undefined, undefined, earlier.AWS_ENDPOINT_URL_SQS],
+  );
+  assert.deepEqual({ ...process.env }, earlier);
+  const notes = written.calls.map((call) => call.arguments[0]).filter((line) => line.includes('does not get'));
+  assert.equal(notes.length, 1);
+  assert.match(notes[0], /First.*TOKEN.*Set secretsmanager:x/);
+});
+
+const READER = `const url = process.env.QUEUE_URL;
+  const handler = async () => { throw new Error(url + ' ' + process.env.ONLY_FIRST); };`;
+for (const [runner, args, header, modules] of [
+  ['node:test', ['--test', 'a.test.mjs'], "import { test } from 'node:test';", ['common', 'standard']],
+  ['Vitest', [VITEST, 'run', 'a.test.mjs'], "import { test } from 'vitest';", ['common', 'standard']],
+  ['Jest', [JEST, 'a.test.js'], '', ['common']],
+]) {
+  test(`under ${runner}, a module is loaded for each account and function`, async (t) => {
+    const imports = [
+      ['assert', 'node:assert'],
+      ['{ SQS }', '@aws-sdk/client-sqs'],
+      ['{ createAccount }', 'polyqueue-test'],
+    ].map(([names, from]) => (header ? `import ${names} from '${from}';` : `const ${names} = require('${from}');`));
+    const project = createProject(t, {
+      'src/common.js': `${READER} module.exports = { handler };`,
+      'src/standard.mjs': `${READER} export { handler };`,
+      [args.at(-1)]: `${header} ${imports.join(' ')}
+        for (const module of ${JSON.stringify([...modules, ...modules])})
+          test(module, async () => {
+            const account = createAccount({ queues: 'functions.yaml' });
+            try {
+              await account.trigger('First', 'src/' + module + '.handler');
+              await account.trigger('Second', 'src/' + module + '.handler');
+              for (const [source, target, onlyFirst] of [['A', 'OutA', 'first'], ['B', 'OutB']]) {
+                await new SQS(account.aws).sendMessage({ QueueUrl: account.queueUrl(source), MessageBody: 'a' });
+                const [{ reason }] = await account.expect(source, 'invokeFailed');
+                assert.ok(reason.includes(account.queueUrl(target) + ' ' + onlyFirst), reason);
+              }
+            } finally {
+              account.close();
+            }
+          }, 60_000);`,
+    });
+
+    const { status, output } = await project.node(args);
+
+    assert.equal(status, 0, output);
+  });
+}
+
+test('a module that cannot be loaded fails at once, and leaves no trigger', async (t) => {
+  const { account, send } = setUp(t);
+
+  await assert.rejects(account.trigger('Second', 'missing.handler'), /Cannot find the module/);
+  await assert.rejects(account.trigger('Second', path.join(__dirname, 'support.handler')), /no function named handler/);
+
+  await account.trigger('Second', () => {});
+  await send('B');
+  await account.expect('B', 'deleted');
+});
+
+test('functions take turns, and neither loading nor waiting counts toward the timeout', async (t) => {
+  const { account, send } = setUp(t);
+  const { directory } = createProject(t, {
+    'slow.mjs': `await new Promise((resolve) => setTimeout(resolve, 1200));
+      export const handler = () => { if (process.env.ONLY_FIRST) throw new Error('Not my variable'); };`,
+  });
+  const [started, mayEnd] = [latch(), latch()];
+  await send('C');
+  await account.trigger('Slow', path.join(directory, 'slow.handler'));
+  await account.expect('C', 'deleted');
+  await account.trigger('First', () => started.open() ?? mayEnd.opened);
+  await send('A');
+  await started.opened;
+
+  await send('C');
+  await account.expect('C', 'received', { atLeast: 2 });
+  await assert.rejects(account.expect('C', 'deleted', { atLeast: 2, wait: '1500ms' })); // longer than the Timeout
+  mayEnd.open();
+
+  await account.expect('C', 'deleted', { atLeast: 2 });
+  assert.deepEqual(await account.warnings(), []);
+});
+
+test('a turn ends with the test', async (t) => {
+  const { account, send } = setUp(t);
+  const started = latch();
+  await account.trigger('First', () => started.open() ?? latch().opened);
+  await send('A');
+  await started.opened;
+  assert.equal(process.env.ONLY_FIRST, 'first');
+
+  await account.reset();
+
+  assert.equal(process.env.ONLY_FIRST, undefined);
+});
+
+test('the wait for a turn has a deadline', async (t) => {
+  const { Turns } = require('../lib/turns');
+  const turns = new Turns(0.01);
+  const alive = setInterval(() => {}, 1000); // the deadline's timer does not keep the process alive
+  t.after(() => clearInterval(alive));
+
+  const nested = turns.take({ name: 'First', variables: { A: 'a' } }, () =>
+    turns.take({ name: 'Second', variables: {} }, assert.fail),
+  );
+
+  await assert.rejects(nested, /Second waited 0.01 s for First/);
+  assert.equal(process.env.A, undefined);
+});
+
+test('the context counts down from the timeout', async (t) => {
+  const { account, send } = setUp(t);
+  const remaining = latch();
+  await account.trigger('Second', (event, context) => remaining.open(context.getRemainingTimeInMillis()));
+  await send('B');
+
+  const millis = await remaining.opened;
+  assert.ok(millis > 500_000 && millis <= 600_000, `${millis}`);
+});
+
+for (const [how, handler] of [
+  ['waits', () => setTimeout(1100)],
+  ['blocks', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1100)],
+]) {
+  test(`a handler that ${how} past its timeout finishes with a warning`, async (t) => {
+    const { account, send } = setUp(t);
+    await account.trigger('Slow', handler);
+    await send('C');
+
+    await account.expect('C', 'deleted');
+    assert.match((await account.warnings()).join('\n'), /^The function Slow ran longer than its Timeout of 1 s.*$/);
+    await account.reset();
+    assert.deepEqual(await account.warnings(), []);
+  });
+}
+
+const RESULT = { batchItemFailures: [] };
+const LATE = /^The function Second called Polyqueue after its handler had returned.*$/;
+const PLAIN = /^The function Second returned batchItemFailures in a plain object.*$/;
+for (const [what, createHandler, warning] of [
+  ['does not await its work', (work) => async (event) => event.Records.forEach(work), LATE],
+  ['awaits its work', (work) => (event) => Promise.all(event.Records.map(work)).then(() => RESULT), /^$/],
+  ['calls back before its work ends', (work) => (event, context, done) => void work(done(null, RESULT)), /^$/],
+  ['returns its failures in a plain object', (work) => () => work() && RESULT, PLAIN],
+  ['returns another plain object', (work) => () => work() && { statusCode: 200 }, /^$/],
+]) {
+  test(`the warnings about a handler that ${what}`, async (t) => {
+    const { account, send } = setUp(t);
+    const handler = createHandler(() => setTimeout(50).then(() => send('OutB')));
+    await account.trigger('Second', handler);
+    await send('B');
+
+    await account.expect('B', 'deleted');
+    await account.expect('OutB', 'sent');
+    await send('OutA'); // the test's own calls do not count
+
+    assert.match((await account.warnings()).join('\n'), warning);
+  });
+}
+
+test('work that outlasts its test is reported too', async (t) => {
+  const { account, send } = setUp(t);
+  const testEnded = latch();
+  let work;
+  await account.trigger('Second', async () => void (work = testEnded.opened.then(() => send('OutB'))));
+  await send('B');
+  await account.expect('B', 'deleted');
+  await account.reset();
+  const written = t.mock.method(process.stderr, 'write', () => true).mock;
+
+  testEnded.open();
+  await work;
+
+  assert.match(written.calls[0].arguments[0], /^Polyqueue warning: The function Second called Polyqueue after/);
+});

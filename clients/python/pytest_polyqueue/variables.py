@@ -1,0 +1,84 @@
+"""Gives each handler its function's environment variables. A process has only one set, so functions take turns."""
+
+import contextlib
+import dataclasses
+import os
+import re
+import threading
+from collections.abc import Iterator, Mapping
+
+# The variables that would select other credentials, or make SDKs ignore our endpoints
+OVERRIDING = re.compile(
+    r"AWS_(IGNORE_CONFIGURED_ENDPOINT_URLS|USE_(FIPS|DUALSTACK)_ENDPOINT|(DEFAULT_)?PROFILE"
+    r"|(SESSION|SECURITY)_TOKEN|CREDENTIAL_EXPIRATION|ACCOUNT_ID|ROLE_.*|WEB_IDENTITY_TOKEN_FILE|CONTAINER_.*)"
+    r"|(ALIBABA_?CLOUD|ALICLOUD)_(ACCESS_KEY.*|SECRET_KEY|SECURITY_TOKEN|PROFILE"
+    r"|ROLE_.*|OIDC_.*|CREDENTIALS_.*|ECS_METADATA)"
+)
+# Besides the account's own variables, a template must not set these: they would undo the redirection or its guards
+RESERVED = re.compile(OVERRIDING.pattern + r"|AWS_ENDPOINT_URL(_LAMBDA)?|PYTHONPATH|(?i:(http|no)_proxy)")
+TURN_SECONDS = 30
+
+
+def assign(values: Mapping[str, str | None]) -> None:
+    """Sets variables, or unsets those that are None."""
+    for name, value in values.items():
+        if value is None:
+            os.environ.pop(name, None)
+        else:
+            os.environ[name] = value
+
+
+@dataclasses.dataclass(eq=False)
+class _Turn:
+    owner: object
+    function: str
+    variables: Mapping[str, str | None]
+
+
+class Turns:
+    """First come, first served. Neighbors in the line that have the same variables run together."""
+
+    def __init__(self) -> None:
+        self._changed = threading.Condition()
+        self._line: list[_Turn] = []
+        self._applied: Mapping[str, str | None] = {}
+        self._earlier: Mapping[str, str | None] = {}
+
+    @contextlib.contextmanager
+    def take(self, owner: object, function: str, variables: Mapping[str, str | None]) -> Iterator[None]:
+        """Waits until the process has these variables, and keeps them until the block ends."""
+        turn = _Turn(owner, function, variables)
+        try:
+            with self._changed:
+                self._update([*self._line, turn])
+                if not self._changed.wait_for(lambda: turn not in self._line or self._is_due(turn), TURN_SECONDS):
+                    raise TimeoutError(
+                        f"The function {function} waited {TURN_SECONDS} s for {self._line[0].function} to return."
+                        " Functions with different variables take turns, so one cannot wait for another"
+                    )
+                if turn not in self._line:
+                    raise RuntimeError(f"The test ended before the function {function} had its turn")
+            yield
+        finally:
+            with self._changed:
+                self._update([each for each in self._line if each is not turn])
+
+    def end(self, owner: object) -> None:
+        """Ends an owner's turns, so that a handler that hangs does not affect the next test."""
+        with self._changed:
+            self._update([each for each in self._line if each.owner is not owner])
+
+    def _is_due(self, turn: _Turn) -> bool:
+        return all(each.variables == turn.variables for each in self._line[: self._line.index(turn)])
+
+    def _update(self, line: list[_Turn]) -> None:
+        self._line = line
+        wanted = line[0].variables if line else {}
+        if wanted != self._applied:
+            assign(self._earlier)
+            self._applied, self._earlier = wanted, {name: os.environ.get(name) for name in wanted}
+            assign(wanted)
+        self._changed.notify_all()
+
+
+TURNS = Turns()
