@@ -1137,7 +1137,7 @@ components:
           description: "The OCID, only for OCI Queue"
         logicalIds:
           type: array
-          description: "Its logical ID in a template, with and without the CDK's hash"
+          description: "Its logical ID in a template, with and without the CDK's hash and the stack's name"
           items:
             type: string
         consumerGroups:
@@ -1206,7 +1206,7 @@ components:
             $ref: "#/components/schemas/AccountTopic"
         notes:
           type: array
-          description: "After a declaration, a line for each template that says what was loaded and what was skipped"
+          description: "After a declaration, what was loaded from the templates, and what was skipped"
           items:
             type: string
         warnings:
@@ -1263,6 +1263,10 @@ components:
           description: "For a queue, a name that the server generated"
         functionArn:
           type: string
+        timeoutSeconds:
+          type: integer
+          format: int32
+          description: "Only for a template's function: its `Timeout`, which never cuts off the handler"
       required:
       - functionArn
       - functionName
@@ -1280,6 +1284,20 @@ components:
       required:
       - deliveries
       - event
+    DeclaredFile:
+      type: object
+      description: "A queue file, a template, or the CDK's manifest."
+      properties:
+        name:
+          type: string
+          description: "The file's path on the client, for messages and for telling stacks apart. The server never opens it"
+          maxLength: 1000
+          minLength: 0
+        text:
+          type: string
+      required:
+      - name
+      - text
     EventView:
       type: object
       description: An event in the life of a message.
@@ -1673,11 +1691,18 @@ components:
           description: What error messages call that text
           maxLength: 1000
           minLength: 0
+        files:
+          type: array
+          description: "More such files, up to 100. The templates among them are one application, and can import each other's exports. For a `cdk.out` directory, send its `manifest.json` and its stacks' templates"
+          items:
+            $ref: "#/components/schemas/DeclaredFile"
+          maxItems: 100
+          minItems: 0
         parameters:
           type: object
           additionalProperties:
             type: string
-          description: Values for the template's parameters and imports
+          description: Values for the templates' parameters and imports
     RequestView:
       type: object
       description: "A request to one of the queue APIs. It contains no credentials, signatures, receipt handles or message bodies."

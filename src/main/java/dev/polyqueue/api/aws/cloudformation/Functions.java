@@ -150,12 +150,19 @@ record Functions(
         });
         variables.replaceAll((key, value) -> template.application.translation.ofAddresses(value));
         return new TemplateResource(
-                Kind.FUNCTION, template.stack, function.id(), name(function), variables, unresolved, timeoutSeconds(function));
+                Kind.FUNCTION,
+                template.stack,
+                function.id(),
+                name(function),
+                variables,
+                unresolved,
+                timeoutSeconds(function));
     }
 
     /** A bad timeout is reported by {@link #consumer}, and matters to no other function. */
     private int timeoutSeconds(Resource function) {
-        String text = attempt(() -> timeout(template, function)).isEmpty() ? Value.text(timeout(template, function)) : "";
+        String text =
+                attempt(() -> timeout(template, function)).isEmpty() ? Value.text(timeout(template, function)) : "";
         return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : DEFAULT_TIMEOUT_SECONDS;
     }
 

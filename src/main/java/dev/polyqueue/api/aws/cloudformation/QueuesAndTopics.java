@@ -72,7 +72,8 @@ record QueuesAndTopics(
         if (first != null) {
             findings.error(resource.location(), "the name " + name + " is already used at " + first.location());
         }
-        draft.queuesAndTopics.add(new TemplateResource(kind, template.stack, resource.id(), name, Map.of(), Map.of(), 0));
+        draft.queuesAndTopics.add(
+                new TemplateResource(kind, template.stack, resource.id(), name, Map.of(), Map.of(), 0));
         return declaration;
     }
 
