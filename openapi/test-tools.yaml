@@ -678,7 +678,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/FunctionEnvironment"
         "409":
-          description: "No template has such a function, or not even the names of its variables are known"
+          description: No template has such a function
           content:
             application/problem+json:
               schema:
@@ -1590,6 +1590,9 @@ components:
           additionalProperties:
             type: string
           description: "For each variable without a value, the file, the line and how to supply the value"
+        note:
+          type: string
+          description: "Only if there are such variables: a line for the test's output, which names them and their keys"
       required:
       - unresolved
       - variables

@@ -145,25 +145,15 @@ class Polyqueue {
   #findEnvironment(functionName) {
     const path = `functions/${encodeURIComponent(functionName)}/environment`;
     const found = this.#callSync('GET', path, { account: this.account });
-    const missing = Object.entries(found.unresolved).map(([name, reason]) => `${name} (${reason})`);
-    if (missing.length > 0)
-      printNotes([`The function ${functionName} does not get these variables: ${missing.join(', ')}`]);
+    if (found.note) printNotes([found.note]);
     return found;
   }
 
   /** A variable without a value is undefined, because it must not come from the shell instead. */
   #handlerVariables(functionName) {
-    try {
-      const { variables, unresolved } = this.#findEnvironment(functionName);
-      for (const name of Object.keys(unresolved)) variables[name] = undefined;
-      return withoutReserved(variables, this);
-    } catch (error) {
-      if (!(error instanceof CheckFailed)) throw error;
-      // Not even their names are known, and the handler may need none
-      const [reason] = error.message.split('\n'); // the rest is the account's latest activity
-      printNotes([`The function ${functionName} gets no variables: ${reason}`]);
-      return {};
-    }
+    const { variables, unresolved } = this.#findEnvironment(functionName);
+    for (const name of Object.keys(unresolved)) variables[name] = undefined;
+    return withoutReserved(variables, this);
   }
 
   queueId(name) {

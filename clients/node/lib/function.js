@@ -78,12 +78,13 @@ class LambdaFunction {
       isAsync = typeof returned?.then === 'function';
       if (isAsync) {
         returned.then(resolve, reject);
-      } else if (this.#handler.length < CALLBACK_PARAMETERS && !calledBack) {
-        if (returned?.batchItemFailures !== undefined)
-          this.#warn(
-            'returned batchItemFailures in a plain object. AWS would ignore that result, and delete the failed' +
-              ' messages. Make the handler async',
-          );
+      } else if (!calledBack && returned?.batchItemFailures !== undefined) {
+        this.#warn(
+          'returned batchItemFailures in a plain object. AWS would ignore that result, and delete the failed' +
+            ' messages. Make the handler async',
+        );
+        resolve(returned);
+      } else if (this.#handler.length < CALLBACK_PARAMETERS) {
         resolve(returned);
       }
     });

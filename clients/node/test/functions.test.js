@@ -41,7 +41,7 @@ test('neither the shell nor the template supplies what it must not', async (t) =
   assert.deepEqual({ ...process.env }, earlier);
   const notes = written.calls.map((call) => call.arguments[0]).filter((line) => line.includes('does not get'));
   assert.equal(notes.length, 1);
-  assert.match(notes[0], /First.*TOKEN.*Set secretsmanager:x/);
+  assert.match(notes[0], /First.*TOKEN.*key secretsmanager:x/);
 });
 
 const READER = `const url = process.env.QUEUE_URL;
@@ -179,6 +179,7 @@ for (const [what, createHandler, warning] of [
   ['awaits its work', (work) => (event) => Promise.all(event.Records.map(work)).then(() => RESULT), /^$/],
   ['calls back before its work ends', (work) => (event, context, done) => void work(done(null, RESULT)), /^$/],
   ['returns its failures in a plain object', (work) => () => work() && RESULT, PLAIN],
+  ['takes a callback, but returns its failures', (work) => (event, context, done) => work(done) && RESULT, PLAIN],
   ['returns another plain object', (work) => () => work() && { statusCode: 200 }, /^$/],
 ]) {
   test(`the warnings about a handler that ${what}`, async (t) => {

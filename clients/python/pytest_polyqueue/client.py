@@ -559,18 +559,13 @@ class Polyqueue:
 
     def _find_environment(self, function: str) -> tuple[dict[str, str], dict[str, str]]:
         found = self._call("GET", f"functions/{_quote(function)}/environment")
-        if missing := ", ".join(f"{name} ({reason})" for name, reason in found["unresolved"].items()):
-            self._report([f"The function {function} does not get these variables: {missing}"], [])
+        if note := found.get("note"):
+            self._report([note], [])
         return found["variables"], found["unresolved"]
 
     def _handler_variables(self, function: str) -> dict[str, str | None]:
         """None stands for a variable without a value, which must not come from the shell instead."""
-        try:
-            variables, unresolved = self._find_environment(function)
-        except CheckFailed as failure:  # not even their names are known, and the handler may need none
-            reason = str(failure).partition("\n")[0]  # the rest is the account's latest activity
-            self._report([f"The function {function} gets no variables: {reason}"], [])
-            return {}
+        variables, unresolved = self._find_environment(function)
         ours = self.sdk_environment
         wanted = {**variables, **dict.fromkeys(unresolved)}
         return {name: value for name, value in wanted.items() if name not in ours and not RESERVED.fullmatch(name)}

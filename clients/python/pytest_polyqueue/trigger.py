@@ -8,11 +8,14 @@ import json
 import secrets
 import socketserver
 import sys
+import sysconfig
 import threading
 import time
 import traceback
 import uuid
 from collections.abc import Callable, Mapping
+from pathlib import Path
+from types import ModuleType
 from typing import Any
 
 from .variables import TURNS
@@ -65,6 +68,7 @@ class Trigger:
         self._call, self._path, self._members, self._owner, self._warn = call, path, members, owner, warn
         self._attaching = threading.RLock()  # the first event can arrive before the function's name and handler do
         self._handler: Handler | None = None
+        self._module: ModuleType | None = None
         self._stopped = False
         self._outlives_tests = False
         self._listener = _Listener(self._invoke)
@@ -75,8 +79,11 @@ class Trigger:
             # Only a template's function has a timeout
             self._variables = find_variables() if self._attached.get("timeoutSeconds") else {}
             if isinstance(handler, str):
-                with TURNS.take(owner, self._attached["functionName"], self._variables):
-                    handler = _load(handler)
+                name, _, attribute = handler.replace("/", ".").rpartition(".")
+                with TURNS.take(owner, self._attached["functionName"], self._variables):  # runs its packages' code
+                    self._module = _new_module(name, handler)
+                with self._take_turn():
+                    handler = _load(self._module, attribute)
             self._handler = handler
             undo.pop_all()
 
@@ -97,6 +104,9 @@ class Trigger:
         with self._attaching:
             self._attached = self._call("POST", self._path, {"endpoint": self._listener.url, **self._members})
 
+    def _take_turn(self) -> contextlib.AbstractContextManager[None]:
+        return TURNS.take(self._owner, self._attached["functionName"], self._variables, self._module)
+
     def _invoke(self, event: bytes) -> str:
         with self._attaching:
             name, arn = self._attached["functionName"], self._attached["functionArn"]
@@ -108,7 +118,7 @@ class Trigger:
         )
         overdue = threading.Timer(timeout, self._warn, [warning])  # the handler may never return
         overdue.daemon = True
-        with TURNS.take(self._owner, name, self._variables):
+        with self._take_turn():
             overdue.start()
             try:
                 result = self._handler(json.loads(event), LambdaContext(name, arn, timeout))
@@ -117,27 +127,34 @@ class Trigger:
         return json.dumps(result, default=_decimal_as_number)
 
 
-def _load(handler: str) -> Handler:
-    """Runs a new copy of the module in "orders/app.handler". Code that imports the module does not get that copy."""
-    name, _, attribute = handler.replace("/", ".").rpartition(".")
+def _new_module(name: str, handler: str) -> ModuleType:
+    """Makes a copy of a module that has not run yet. Code that imports the module does not get that copy."""
+    files = {Path(entry, *name.split(".")).with_suffix(".py").resolve() for entry in sys.path} if name else set()
+    own = sorted(str(file) for file in files if file.is_file() and not _is_installed(file))
+    if len(own) > 1:  # as in SAM's default layout, where each function has an app.py
+        raise ImportError(
+            f'The handler "{handler}" could be in {" or ".join(own)}. Add their parent directory to'
+            f' pytest\'s pythonpath, and write it as "directory/{handler}"'
+        )
     spec = importlib.util.find_spec(name) if name else None
-    if not spec or not spec.loader:
+    if not spec:
         raise ModuleNotFoundError(
             f'Cannot find the module of the handler "{handler}". Write it as "module.function", and add the'
             " module's directory to pytest's pythonpath"
         )
-    module = importlib.util.module_from_spec(spec)
-    earlier = sys.modules.get(name)
-    sys.modules[name] = module  # dataclasses and circular imports look for it there
-    try:
-        spec.loader.exec_module(module)
-    finally:
-        sys.modules.pop(name, None)
-        if earlier:
-            sys.modules[name] = earlier
+    return importlib.util.module_from_spec(spec)
+
+
+def _is_installed(file: Path) -> bool:
+    return any(file.is_relative_to(Path(sysconfig.get_path(place)).resolve()) for place in ("stdlib", "purelib"))
+
+
+def _load(module: ModuleType, attribute: str) -> Handler:
+    if module.__spec__ and module.__spec__.loader:
+        module.__spec__.loader.exec_module(module)
     function: Handler = getattr(module, attribute)
     if not callable(function):
-        raise TypeError(f"{handler} must be a function, not {function.__class__.__name__}")
+        raise TypeError(f"{module.__name__}.{attribute} must be a function, not {function.__class__.__name__}")
     return function
 
 

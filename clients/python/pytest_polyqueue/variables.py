@@ -4,8 +4,10 @@ import contextlib
 import dataclasses
 import os
 import re
+import sys
 import threading
 from collections.abc import Iterator, Mapping
+from types import ModuleType
 
 # The variables that would select other credentials, or make SDKs ignore our endpoints
 OVERRIDING = re.compile(
@@ -33,6 +35,7 @@ class _Turn:
     owner: object
     function: str
     variables: Mapping[str, str | None]
+    module: ModuleType | None
 
 
 class Turns:
@@ -43,11 +46,14 @@ class Turns:
         self._line: list[_Turn] = []
         self._applied: Mapping[str, str | None] = {}
         self._earlier: Mapping[str, str | None] = {}
+        self._replaced_modules: dict[str, ModuleType | None] = {}
 
     @contextlib.contextmanager
-    def take(self, owner: object, function: str, variables: Mapping[str, str | None]) -> Iterator[None]:
-        """Waits until the process has these variables, and keeps them until the block ends."""
-        turn = _Turn(owner, function, variables)
+    def take(
+        self, owner: object, function: str, variables: Mapping[str, str | None], module: ModuleType | None = None
+    ) -> Iterator[None]:
+        """Waits until the process has these variables and this copy of a module, and keeps them for the block."""
+        turn = _Turn(owner, function, variables, module)
         try:
             with self._changed:
                 self._update([*self._line, turn])
@@ -78,7 +84,19 @@ class Turns:
             assign(self._earlier)
             self._applied, self._earlier = wanted, {name: os.environ.get(name) for name in wanted}
             assign(wanted)
+        self._register({turn.module.__name__: turn.module for turn in reversed(line) if turn.module})
         self._changed.notify_all()
+
+    def _register(self, modules: dict[str, ModuleType]) -> None:
+        """Type hints, pickle and circular imports look for a handler's module in sys.modules."""
+        for name in self._replaced_modules.keys() - modules.keys():
+            if earlier := self._replaced_modules.pop(name):
+                sys.modules[name] = earlier
+            else:
+                sys.modules.pop(name, None)
+        for name, module in modules.items():
+            self._replaced_modules.setdefault(name, sys.modules.get(name))
+            sys.modules[name] = module
 
 
 TURNS = Turns()

@@ -66,6 +66,31 @@ def test_a_module_is_loaded_for_each_account_and_function(account, write_module)
     assert "function" not in sys.modules
 
 
+def test_modules_with_the_same_name_must_be_told_apart(account, tmp_path, monkeypatch):
+    for directory in ("ordering", "send-invoice"):
+        (tmp_path / directory).mkdir()
+        (tmp_path / directory / "app.py").write_text(f"def handler(event, context): raise ValueError('{directory}')")
+        monkeypatch.syspath_prepend(tmp_path / directory)
+    monkeypatch.syspath_prepend(tmp_path)
+
+    with pytest.raises(ImportError, match=r"ordering.app.py or .*send-invoice.app.py"):
+        account.trigger("First", "app.handler")
+
+    for function, source, directory in (("First", "A", "ordering"), ("Second", "B", "send-invoice")):
+        account.trigger(function, f"{directory}/app.handler")
+        send(account, source)
+        assert directory in account.expect(source, "invokeFailed")[0]["reason"]
+
+
+def test_a_running_handler_finds_its_own_module(account, write_module):
+    write_module("import pickle\nclass Order: pass\ndef handler(event, context): pickle.dumps(Order())")
+    account.trigger("First", "function.handler")
+    send(account, "A")
+
+    account.expect("A", "deleted")
+    assert "function" not in sys.modules
+
+
 def test_neither_the_shell_nor_the_template_supplies_what_it_must_not(account, monkeypatch, capsys):
     monkeypatch.setenv("TOKEN", "real")
     monkeypatch.setenv("QUEUE_URL", "real")
@@ -82,7 +107,7 @@ def test_neither_the_shell_nor_the_template_supplies_what_it_must_not(account, m
     assert not {"TOKEN", "AWS_PROFILE"} & seen.keys()
     assert os.environ["TOKEN"] == os.environ["QUEUE_URL"] == "real"
     [note] = [line for line in capsys.readouterr().err.splitlines() if "does not get" in line]
-    assert all(word in note for word in ("First", "TOKEN", "Set secretsmanager:x"))
+    assert all(word in note for word in ("First", "TOKEN", "key secretsmanager:x"))
 
 
 def test_a_module_that_cannot_be_loaded_fails_at_once_and_leaves_no_trigger(account, write_module):

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
  * @param stack the name of its stack; empty for a single template whose stack is unknown
  * @param name the physical name
  * @param environment a function's variables. Queue URLs have the form that they have on AWS
- * @param unresolved for each variable without a value, where and why. The key {@link #ALL_VARIABLES} means that not
- *     even the variables' names are known
+ * @param unresolved the variables without a value. The key {@link #UNNAMED} stands for any whose names are unknown too
  * @param timeoutSeconds a function's {@code Timeout}; 0 for a queue or topic
+ * @param skippedTrigger why one of a function's triggers was not created; empty if all were
  */
 public record TemplateResource(
         Kind kind,
@@ -20,15 +20,27 @@ public record TemplateResource(
         String logicalId,
         String name,
         Map<String, String> environment,
-        Map<String, String> unresolved,
-        int timeoutSeconds) {
+        Map<String, Unresolved> unresolved,
+        int timeoutSeconds,
+        String skippedTrigger) {
 
-    public static final String ALL_VARIABLES = "";
+    public static final String UNNAMED = "";
+
+    /**
+     * @param key the key under which a test can supply the value; empty if none would help
+     * @param reason where the value is missing, and why
+     */
+    public record Unresolved(String key, String reason) {}
 
     public enum Kind {
         QUEUE,
         TOPIC,
         FUNCTION
+    }
+
+    /** A queue or topic. */
+    public TemplateResource(Kind kind, String stack, String logicalId, String name) {
+        this(kind, stack, logicalId, name, Map.of(), Map.of(), 0, "");
     }
 
     /** The logical ID without the hash that the CDK appends. */

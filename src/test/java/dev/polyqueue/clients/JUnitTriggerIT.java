@@ -152,7 +152,7 @@ class JUnitTriggerIT {
             assertThat(output.getErr().lines().filter(line -> line.contains("does not get")))
                     .singleElement()
                     .asString()
-                    .contains("Forwarding", "TOKEN", "Set secretsmanager:x");
+                    .contains("Forwarding", "TOKEN", "key secretsmanager:x");
         } finally {
             account.deleteAccount();
         }

@@ -158,6 +158,15 @@ class InactiveFunctionsIT {
         assertThat(warningsAfter(NO_INVOICE)).isEmpty();
     }
 
+    @Test
+    void thereIsNoWarningIfTheFunctionIsOnlyNamedLikeItsQueue() {
+        load("Orders", true);
+        tools.send("Orders", "an order");
+
+        assertThat(warningsAfter("events?queue=Orders&type=sent&body=other&exactly=0&allowPending=true"))
+                .isEmpty();
+    }
+
     /** Also polls another queue, because a check for none fails if the account has no consumer at all. */
     private void load(String variable, boolean enabled) {
         declare(variable, enabled);

@@ -346,6 +346,38 @@ class TemplatesIT {
                 .contains("status=400", "Raise the VisibilityTimeout of old");
     }
 
+    @Test
+    void aQueueOfAnotherStackAcceptsItsTopicsMessages() {
+        ok(declare("""
+                Resources:
+                  T:
+                    Type: AWS::SNS::Topic
+                    Properties: {Subscription: [{Protocol: sqs, Endpoint: !ImportValue orders}]}
+                """, Map.of()));
+
+        sns.publish(message ->
+                message.topicArn("arn:aws:sns:us-east-1:" + tools.number + ":T").message("an order"));
+
+        expect("queue=imported-orders&type=sent&exactly=1");
+        assertThat(ok(tools.get("warnings")).at("/warnings")).isEmpty();
+    }
+
+    @Test
+    void aFunctionWhoseTriggerWasSkippedSaysWhyAndNothingElse() {
+        ok(declare("""
+                Resources:
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties: {Events: {E: {Type: SQS, Properties: {Queue: 'arn:aws:sqs:us-east-1:111122223333:q'}}}}
+                """, Map.of()));
+
+        Reply refused = tools.post("queues/F/triggers", "{\"endpoint\":\"" + handler.url() + "\"}");
+
+        assertThat(refused.toString())
+                .contains("status=409", "was skipped", "111122223333:q is in another account", "AWS::AccountId")
+                .doesNotContain("No client");
+    }
+
     private String urlOf(String name) {
         return tools.sqs.getQueueUrl(queue -> queue.queueName(name)).queueUrl();
     }

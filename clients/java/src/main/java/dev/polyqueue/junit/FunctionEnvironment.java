@@ -5,9 +5,7 @@ import java.util.AbstractMap;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A function's environment variables. A copy leaves out those without a value, but asking for one of them fails. */
@@ -19,16 +17,6 @@ final class FunctionEnvironment extends AbstractMap<String, String> {
     FunctionEnvironment(JsonObject json) {
         json.getObject("variables").forEach((name, value) -> variables.put(name, value.toString()));
         json.getObject("unresolved").forEach((name, reason) -> unresolved.put(name, reason.toString()));
-    }
-
-    /** Names the variables without a value, and says how to supply each. */
-    Optional<String> note(String function) {
-        return unresolved.isEmpty()
-                ? Optional.empty()
-                : Optional.of(unresolved.entrySet().stream()
-                        .map(each -> each.getKey() + " (" + each.getValue() + ")")
-                        .collect(Collectors.joining(
-                                ", ", "The function " + function + " does not get these variables: ", "")));
     }
 
     @Override

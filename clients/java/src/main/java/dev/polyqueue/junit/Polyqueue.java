@@ -189,10 +189,11 @@ public final class Polyqueue {
      * @throws AssertionError if no template has this function
      */
     public Map<String, String> environment(String function) {
-        FunctionEnvironment environment =
-                new FunctionEnvironment(tools.get("functions/" + encode(function) + "/environment", Map.of()));
-        environment.note(function).ifPresent(note -> QueueFile.printOnce("Polyqueue: " + note));
-        return environment;
+        JsonObject found = tools.get("functions/" + encode(function) + "/environment", Map.of());
+        if (found.isString("note")) {
+            QueueFile.printOnce("Polyqueue: " + found.getString("note"));
+        }
+        return new FunctionEnvironment(found);
     }
 
     /**

@@ -23,8 +23,10 @@ class CheckFailedAdvice {
 
     @ExceptionHandler
     ResponseEntity<Problem> handle(CheckFailedException failed, HttpServletRequest request) {
-        String text = reportGenerator.complete(
-                String.valueOf(failed.getMessage()), failed.accounts(), ReportGenerator.serverUrl(request));
+        String text = String.valueOf(failed.getMessage());
+        if (!failed.accounts().isEmpty()) {
+            text = reportGenerator.complete(text, failed.accounts(), ReportGenerator.serverUrl(request));
+        }
         return Problem.of(failed.status(), failed.code(), text).toResponse(request.getServletPath());
     }
 }

@@ -34,6 +34,11 @@ final class CheckFailedException extends RuntimeException {
         return new CheckFailedException(409, code, text, accounts);
     }
 
+    /** The templates do not have what a test has named. The account's activity is irrelevant, and is left out. */
+    static CheckFailedException inTemplate(String code, String text) {
+        return conflict(code, text, Set.of());
+    }
+
     /** The same failure with more lines. */
     CheckFailedException followedBy(List<String> lines) {
         return lines.isEmpty()

@@ -9,13 +9,16 @@ import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
+import dev.polyqueue.provisioning.TemplateResource.Unresolved;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -50,9 +53,9 @@ final class FunctionFinder {
     @Nullable
     FunctionKey findDeclared(Set<String> accounts, String name, @Nullable String region) {
         LogicalIds ids = sources.logicalIds(accounts);
-        boolean isLogicalId = ids.find(name, Kind.FUNCTION).isPresent();
+        Optional<TemplateResource> declared = ids.find(name, Kind.FUNCTION);
         SourceFilter asQueue = SourceFilter.ofQueue(name, null, region);
-        if (!isLogicalId && !sources.find(accounts, asQueue).isEmpty()) {
+        if (declared.isEmpty() && !sources.find(accounts, asQueue).isEmpty()) {
             return null;
         }
         String functionName = ids.nameOf(name, Kind.FUNCTION);
@@ -64,9 +67,13 @@ final class FunctionFinder {
         if (function != null) {
             return function;
         }
-        if (isLogicalId) {
-            throw CheckFailedException.conflict(
-                    "NoTrigger", "The template connects no queue or topic to the function " + name + ".", accounts);
+        if (declared.isPresent()) {
+            String skipped = declared.get().skippedTrigger();
+            throw CheckFailedException.inTemplate(
+                    "NoTrigger",
+                    skipped.isEmpty()
+                            ? "The template connects no queue or topic to the function " + name + "."
+                            : "The trigger of the function " + name + " was skipped, because " + skipped + ".");
         }
         if (FailureTexts.closest(name, ids.all(Kind.FUNCTION)).isPresent()) {
             throw unknownFunction(accounts, name, ids);
@@ -85,18 +92,37 @@ final class FunctionFinder {
     }
 
     /**
-     * Returns the function's resolved variables, with URLs that point to the given server.
-     *
-     * @throws CheckFailedException if not even the variables' names are known
+     * @param unresolved for each variable without a value, the file, the line and how to supply the value
+     * @param note only if there are such variables: a line for the test's output, which names them and their keys
      */
-    Map<String, String> variables(Set<String> accounts, TemplateResource function, String server) {
-        String failure = function.unresolved().get(TemplateResource.ALL_VARIABLES);
-        if (failure != null) {
-            throw CheckFailedException.conflict("UnresolvedEnvironment", failure + ".", accounts);
-        }
+    record FunctionEnvironment(
+            Map<String, String> variables,
+            Map<String, String> unresolved,
+            @Nullable String note) {}
+
+    /** Returns the function's variables, with URLs that point to the given server. */
+    FunctionEnvironment environment(TemplateResource function, String server) {
         Map<String, String> variables = new TreeMap<>(function.environment());
         variables.replaceAll((key, value) -> withLocalUrls(value, server));
-        return variables;
+        Map<String, String> reasons = new TreeMap<>();
+        function.unresolved().forEach((name, missing) -> reasons.put(name, missing.reason()));
+        reasons.remove(TemplateResource.UNNAMED);
+        return new FunctionEnvironment(variables, reasons, function.unresolved().isEmpty() ? null : note(function));
+    }
+
+    private static String note(TemplateResource function) {
+        String variables = function.unresolved().entrySet().stream()
+                .map(each -> describe(each.getKey(), each.getValue()))
+                .collect(Collectors.joining(", "));
+        boolean hasKeys = function.unresolved().values().stream()
+                .anyMatch(missing -> !missing.key().isEmpty());
+        return "The function " + function.qualifiedId() + " does not get these variables: " + variables
+                + (hasKeys ? ". To supply one, set its key in the template parameters" : "");
+    }
+
+    private static String describe(String name, Unresolved missing) {
+        return (name.equals(TemplateResource.UNNAMED) ? "any in its Environment" : name) + " ("
+                + (missing.key().isEmpty() ? missing.reason() : "key " + missing.key()) + ")";
     }
 
     /** Also rewrites URLs that the template spells out, so that a handler cannot reach a real queue through them. */
@@ -110,10 +136,9 @@ final class FunctionFinder {
 
     private static CheckFailedException unknownFunction(Set<String> accounts, String name, LogicalIds ids) {
         List<String> known = ids.all(Kind.FUNCTION);
-        return CheckFailedException.conflict(
+        return CheckFailedException.inTemplate(
                 "UnknownFunction",
                 "No template in " + FailureTexts.accounts(accounts) + " has a function named " + name + "."
-                        + (known.isEmpty() ? "" : " " + FailureTexts.suggestion(name, known)),
-                accounts);
+                        + (known.isEmpty() ? "" : " " + FailureTexts.suggestion(name, known)));
     }
 }

@@ -67,8 +67,11 @@ final class InactiveFunctionDetector {
         this.warnings = warnings;
     }
 
-    /** @param reason continues a sentence whose subject is the function */
-    private record Inactive(String functionName, String reason) {}
+    /**
+     * @param source the name of the queue or topic that has the function's message
+     * @param reason continues a sentence whose subject is the function, up to that name
+     */
+    private record Inactive(String functionName, String source, String reason) {}
 
     /** Warns that a check for none, which has passed with this claim, says nothing about such functions. */
     void warn(Set<String> accounts, SourceFilter checked, String claim) {
@@ -101,13 +104,16 @@ final class InactiveFunctionDetector {
         return inactive.stream()
                 .filter(each -> each.functionName().equals(function.name()))
                 .findFirst()
-                .flatMap(found -> variableNaming(function, destinations)
-                        .map(variable -> "The function " + function.logicalId() + " " + found.reason()
-                                + ". Its variable " + variable + " suggests that it could affect this check."));
+                .flatMap(found -> variableNaming(function, found.source(), destinations)
+                        .map(variable ->
+                                "The function " + function.qualifiedId() + " " + found.reason() + " " + found.source()
+                                        + ". Its variable " + variable + " suggests that it could affect this check."));
     }
 
-    private static Optional<String> variableNaming(TemplateResource function, Set<String> destinations) {
+    /** The plain name of the function's own source does not count, because a service is often named like its queue. */
+    private static Optional<String> variableNaming(TemplateResource function, String source, Set<String> destinations) {
         return function.environment().entrySet().stream()
+                .filter(variable -> !variable.getValue().equals(source))
                 .filter(variable -> destinations.contains(variable.getValue())
                         || ADDRESS.matcher(variable.getValue())
                                 .results()
@@ -138,9 +144,9 @@ final class InactiveFunctionDetector {
                 .filter(mapping -> waiting.contains(mapping.queue()) && !consumed.contains(mapping.queue()))
                 .map(mapping -> new Inactive(
                         mapping.function().name(),
+                        mapping.queue().name(),
                         (mapping.definition().enabled() ? "has no handler" : "has a disabled trigger")
-                                + ", and a message is waiting in "
-                                + mapping.queue().name()));
+                                + ", and a message is waiting in"));
     }
 
     /** A topic keeps no messages for a function without a handler. */
@@ -153,12 +159,11 @@ final class InactiveFunctionDetector {
     }
 
     private Stream<Inactive> withoutHandler(InTopic source) {
-        String reason = "has no handler, and missed a message from "
-                + source.topic().key().name();
+        String topic = source.topic().key().name();
         return source.endpoints().stream()
                 .flatMap(address -> FunctionArn.parse(address).stream())
                 .filter(function -> endpoints.find(function.key()).isEmpty())
-                .map(function -> new Inactive(function.name(), reason));
+                .map(function -> new Inactive(function.name(), topic, "has no handler, and missed a message from"));
     }
 
     /** The names and {@linkplain #ADDRESS addresses} through which a function can send to what is checked. */

@@ -4,6 +4,7 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
+import dev.polyqueue.admin.testtools.check.FunctionFinder.FunctionEnvironment;
 import dev.polyqueue.admin.testtools.trigger.AttachedTriggerRegistry;
 import dev.polyqueue.admin.testtools.trigger.TriggerRequest;
 import dev.polyqueue.api.aws.AwsSettings;
@@ -12,14 +13,12 @@ import dev.polyqueue.engine.function.FunctionKey;
 import dev.polyqueue.engine.queue.QueueKey;
 import dev.polyqueue.platform.http.ApiRequest;
 import dev.polyqueue.platform.http.Problem;
-import dev.polyqueue.provisioning.TemplateResource;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -79,9 +78,6 @@ class TriggersController {
         }
     }
 
-    /** @param unresolved for each variable without a value, the file, the line and how to supply the value */
-    record FunctionEnvironment(Map<String, String> variables, Map<String, String> unresolved) {}
-
     /**
      * Attaches a handler to an SQS queue as a trigger. The server polls the queue as Lambda does, and posts each event
      * to the endpoint as a Lambda Invoke request. It first sends a dry run: an empty object with the header
@@ -136,7 +132,7 @@ class TriggersController {
             content = @Content(schema = @Schema(implementation = FunctionEnvironment.class)))
     @ApiResponse(
             responseCode = "409",
-            description = "No template has such a function, or not even the names of its variables are known",
+            description = "No template has such a function",
             content =
                     @Content(
                             mediaType = MediaType.APPLICATION_PROBLEM_JSON_VALUE,
@@ -144,11 +140,8 @@ class TriggersController {
     Callable<FunctionEnvironment> getFunctionEnvironment(
             TestAccounts accounts, @PathVariable("function") String name, HttpServletRequest request) {
         String server = aws.urlOf(Objects.requireNonNull(ApiRequest.find(request)));
-        return () -> {
-            TemplateResource function = database.query(() -> functions.requireInTemplate(accounts.names(), name));
-            Map<String, String> variables = functions.variables(accounts.names(), function, server);
-            return new FunctionEnvironment(variables, function.unresolved());
-        };
+        return () -> functions.environment(
+                database.query(() -> functions.requireInTemplate(accounts.names(), name)), server);
     }
 
     /**

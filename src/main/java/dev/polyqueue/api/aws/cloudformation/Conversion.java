@@ -38,9 +38,11 @@ final class Conversion {
         all.forEach(each -> each.functions.register());
         all.forEach(each -> each.queuesAndTopics.declareQueues());
         all.forEach(each -> each.queuesAndTopics.declareTopics());
+        all.forEach(each -> each.queuesAndTopics.nameFifoImports());
         all.forEach(each -> each.queuesAndTopics.declareSubscriptions());
         all.forEach(each -> each.functions.declareTriggers());
         all.forEach(each -> each.policies.attach());
+        openExternalQueuesToTopics();
         List<TemplateResource> resources = new ArrayList<>();
         all.forEach(each -> resources.addAll(each.functions.resources()));
         resources.addAll(draft.queuesAndTopics);
@@ -64,12 +66,19 @@ final class Conversion {
                 otherStacks);
     }
 
+    /** Such a queue's policy is in the stack that was not given, so assume that it allows the account's topics. */
+    private void openExternalQueuesToTopics() {
+        Translation local = application.translation;
+        draft.externalQueues.forEach((name, queue) ->
+                queue.keys().putIfAbsent("Policy", SamTransform.policy(local.arn("sns", "*"), local.arn("sqs", name))));
+    }
+
     private void warnOfExternalQueues() {
         draft.externalQueues.forEach((name, queue) -> {
             if (!application.exports.isInvented(name)) {
                 findings.warn(
                         queue.location(),
-                        "the queue " + name + " is not in this template, so it is created unless it exists");
+                        "no template declares the queue " + name + ", so it is created unless it exists");
             }
         });
     }

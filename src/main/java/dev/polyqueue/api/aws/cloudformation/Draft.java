@@ -36,6 +36,9 @@ final class Draft {
     /** The functions that a queue or topic invokes. Others would only slow down the creation of an account. */
     final Map<String, Declaration> consumers = new LinkedHashMap<>();
 
+    /** Why a trigger was not created, by its function's name. */
+    final Map<String, String> skippedTriggers = new HashMap<>();
+
     final List<TemplateResource> queuesAndTopics = new ArrayList<>();
 
     /** A declared or external queue; null if there is none. */

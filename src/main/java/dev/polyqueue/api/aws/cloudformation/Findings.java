@@ -3,8 +3,10 @@ package dev.polyqueue.api.aws.cloudformation;
 import dev.polyqueue.api.aws.cloudformation.TemplateException.Reason;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,9 @@ final class Findings {
 
     private final Problems problems;
     private final Problems warnings = new Problems();
+
+    /** A value is reported as missing only where it is first needed. */
+    private final Set<String> missingKeys = new HashSet<>();
 
     /** Templates give the same tags to all their resources, so skipped tags share one warning. */
     private int skippedTags;
@@ -33,7 +38,9 @@ final class Findings {
 
     /** Runs a step, and records its mistake. */
     void report(Runnable step) {
-        attempt(step).ifPresent(e -> error(e.location, e.getMessage()));
+        attempt(step)
+                .filter(e -> e.key.isEmpty() || missingKeys.add(e.key))
+                .ifPresent(e -> error(e.location, e.getMessage()));
     }
 
     /** Like {@link #report}, but a missing value only leaves something out. Returns whether the step succeeded. */

@@ -6,16 +6,14 @@ import static dev.polyqueue.api.aws.cloudformation.PropertyReader.words;
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.cloudformation.Draft.Declaration;
 import dev.polyqueue.platform.yaml.Location;
+import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Converts a template's functions, their environments and their triggers. */
 record Functions(
@@ -70,23 +68,35 @@ record Functions(
         Value source = properties.required(mapping, "EventSourceArn");
         otherStacks.nameImport(source, "sqs", false);
         Arn queue = properties.arn(source, "sqs", "a queue");
+        String function = functionName(properties.required(mapping, "FunctionName"));
         if (!draft.queues.containsKey(queue.resource())
                 && !template.application.translation.isLocalAccount(queue.account())) {
-            findings.warn(
-                    source.location(),
-                    "skipping " + mapping.id() + " because " + queue + " is in another account. "
-                            + OtherStacks.HOW_TO_TRANSLATE);
+            String reason =
+                    Problems.excerpt(queue.toString()) + " is in another account. " + OtherStacks.HOW_TO_TRANSLATE;
+            findings.warn(source.location(), "skipping " + mapping.id() + " because " + reason);
+            draft.skippedTriggers.put(function, reason);
             return;
         }
+        warnOfAnotherRegion(source);
         Map<String, Object> keys = properties.copy(mapping, MAPPING_PROPERTIES);
         keys.put("queue", Value.of(source.location(), queue.resource()));
         keys.put("Tags", properties.tags(mapping));
-        Declaration consumer = consumer(functionName(properties.required(mapping, "FunctionName")), mapping.location());
+        Declaration consumer = consumer(function, mapping.location());
         consumer.children().add(Value.of(mapping.location(), keys));
         String timeout = Value.text((Value) consumer.keys().get("Timeout"));
         otherStacks.triggerQueue(
                 queue.resource(), source.location(), timeout.matches("[0-9]{1,3}") ? Integer.parseInt(timeout) : 0);
         template.usedIds.add(mapping.id());
+    }
+
+    private void warnOfAnotherRegion(Value queueArn) {
+        Arn.parse(template.exact.text(queueArn))
+                .filter(written -> !written.region().equals(template.region))
+                .ifPresent(written -> findings.warn(
+                        queueArn.location(),
+                        "AWS would refuse this trigger, because its queue is in " + written.region()
+                                + " and its function is in " + template.region
+                                + ". To deploy to another region, set AWS::Region in the template parameters"));
     }
 
     /** Whether a mapping reads a stream or a broker. None of its values are needed then, not even its condition. */
@@ -133,30 +143,19 @@ record Functions(
     }
 
     private TemplateResource resource(Resource function) {
-        Map<String, String> variables = new TreeMap<>();
-        Map<String, String> unresolved = new TreeMap<>();
-        Resolver resolver = template.withStandIns;
-        Map<String, Value> written = new HashMap<>();
-        attempt(() -> Stream.of(template.global(function, "Environment"), template.property(function, "Environment"))
-                        .flatMap(environment -> Stream.ofNullable(resolver.evaluate(environment)))
-                        .forEach(environment ->
-                                written.putAll(Value.members(resolver.evaluate(environment.at("Variables"))))))
-                .ifPresent(e -> unresolved.put(TemplateResource.ALL_VARIABLES, explain(e)));
-        written.forEach((key, value) -> {
-            template.spend(value.location(), key);
-            attempt(() -> Stream.ofNullable(resolver.evaluate(value))
-                            .forEach(result -> variables.put(key, resolver.text(result))))
-                    .ifPresent(e -> unresolved.put(key, explain(e)));
-        });
-        variables.replaceAll((key, value) -> template.application.translation.ofAddresses(value));
+        Variables variables = new Variables(template);
+        variables.read(() -> template.global(function, "Environment"));
+        variables.read(() -> template.property(function, "Environment"));
+        String name = name(function);
         return new TemplateResource(
                 Kind.FUNCTION,
                 template.stack,
                 function.id(),
-                name(function),
-                variables,
-                unresolved,
-                timeoutSeconds(function));
+                name,
+                variables.resolved,
+                variables.unresolved,
+                timeoutSeconds(function),
+                draft.skippedTriggers.getOrDefault(name, ""));
     }
 
     /** A bad timeout is reported by {@link #consumer}, and matters to no other function. */
@@ -164,12 +163,5 @@ record Functions(
         String text =
                 attempt(() -> timeout(template, function)).isEmpty() ? Value.text(timeout(template, function)) : "";
         return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : DEFAULT_TIMEOUT_SECONDS;
-    }
-
-    /** Says where and why a value is missing. The text is stored with the account, so it is charged for. */
-    private String explain(TemplateException failure) {
-        String text = failure.location + ": " + failure.getMessage();
-        template.spend(failure.location, text);
-        return text;
     }
 }

@@ -8,7 +8,9 @@ import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +52,8 @@ record OtherStacks(Template template, Draft draft, Findings findings, PropertyRe
             if (!template.application.exports.isInvented(name)) {
                 findings.warn(
                         topicArn.location(),
-                        "the topic " + name + " is not in this template, so it has defaults"
-                                + (isLocal(arn) ? "" : ". It is not created as " + arn + ". " + HOW_TO_TRANSLATE));
+                        "no template declares the topic " + name + ", so it is created with default settings"
+                                + (isLocal(arn) ? "" : ", but not under the ARN " + arn + ". " + HOW_TO_TRANSLATE));
             }
             return withDefaults(topicArn.location(), "FifoTopic", name);
         });
@@ -102,21 +104,38 @@ record OtherStacks(Template template, Draft draft, Findings findings, PropertyRe
     void warnOfNestedStacks() {
         for (Resource nested : template.ofType("AWS::CloudFormation::Stack", "AWS::Serverless::Application")) {
             Value body = nested.body();
-            boolean isGiven = Stream.of(
+            Optional<Template> child = Stream.of(
                             body.at("Properties", "TemplateURL"),
                             body.at("Properties", "Location"),
                             body.at("Metadata", "aws:asset:path"))
                     .map(path -> Problems.excerpt(Value.text(path)).replaceFirst("^[./]+", ""))
-                    .anyMatch(path -> template.application.templates.stream()
-                            .anyMatch(other -> other != template && other.isAt(path)));
-            if (isGiven) {
+                    .flatMap(path -> template.application.templates.stream()
+                            .filter(other -> other != template && other.isAt(path)))
+                    .findFirst();
+            if (child.isPresent()) {
                 template.usedIds.add(nested.id());
+                warnOfDefaults(nested, child.get());
             } else if (template.mayExist(nested)) {
                 findings.warn(
                         nested.location(),
                         "the nested stack " + nested.id() + " is not loaded. To load it, add its template to the list"
                                 + " of files, and supply the parameters that its parent passes to it");
             }
+        }
+    }
+
+    /** A parent's parameters are not passed on. Those without a default are reported when they are needed. */
+    private void warnOfDefaults(Resource nested, Template child) {
+        List<String> keys = template.members(nested.body().at("Properties", "Parameters")).keySet().stream()
+                .filter(key -> child.hasDefault(key) && child.supplied(key) == null)
+                .map(child::ownKey)
+                .sorted()
+                .toList();
+        if (!keys.isEmpty()) {
+            findings.warn(
+                    nested.location(),
+                    "the nested stack " + nested.id() + " uses its defaults instead of the values that its parent"
+                            + " passes to it. Set " + String.join(", ", keys) + " in the template parameters");
         }
     }
 }

@@ -48,6 +48,15 @@ record QueuesAndTopics(
         properties.forEach(Resource.TOPIC, this::topic);
     }
 
+    /** An imported topic must be FIFO if any subscription to it, in any template, has a FIFO queue. */
+    void nameFifoImports() {
+        properties.forEach(Resource.SUBSCRIPTION, subscription -> {
+            if (isFifo(template.property(subscription, "Endpoint"))) {
+                otherStacks.nameImport(properties.required(subscription, "TopicArn"), "sns", true);
+            }
+        });
+    }
+
     void declareSubscriptions() {
         properties.forEach(Resource.SUBSCRIPTION, this::subscription);
     }
@@ -72,15 +81,14 @@ record QueuesAndTopics(
         if (first != null) {
             findings.error(resource.location(), "the name " + name + " is already used at " + first.location());
         }
-        draft.queuesAndTopics.add(
-                new TemplateResource(kind, template.stack, resource.id(), name, Map.of(), Map.of(), 0));
+        draft.queuesAndTopics.add(new TemplateResource(kind, template.stack, resource.id(), name));
         return declaration;
     }
 
     private void subscription(Resource subscription) {
         Value endpoint = template.property(subscription, "Endpoint");
         Value topicArn = properties.required(subscription, "TopicArn");
-        otherStacks.nameImport(topicArn, "sns", isFifo(endpoint));
+        otherStacks.nameImport(topicArn, "sns", false);
         otherStacks.deadLetterQueue(template.property(subscription, "RedrivePolicy"), isFifo(endpoint));
         Map<String, Object> keys = properties.copy(subscription, SUBSCRIPTION_PROPERTIES);
         subscribe(otherStacks.topic(topicArn), subscription.location(), keys, endpoint);

@@ -432,12 +432,14 @@ record Resolver(Template template, Mode mode) {
     private String external(String key, String what, Location at) {
         String value = template.supplied(key);
         if (value == null && mode != Mode.GUESSES) {
+            String own = template.ownKey(key);
             throw new TemplateException(
                     Reason.MISSING,
                     at,
-                    what + " is unknown. Set " + key
+                    what + " is unknown. Set " + key + (own.equals(key) ? "" : " (or " + own + " for this stack alone)")
                             + " in the test's template parameters, or start the server with POLYQUEUE_AWS_TEMPLATE_PARAMETERS="
-                            + key + "=<value>");
+                            + key + "=<value>",
+                    own);
         }
         return value == null ? key : value;
     }

@@ -2,6 +2,8 @@ package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,8 +15,9 @@ import java.util.regex.Pattern;
  */
 record SourceScanner(Template template, Draft draft) {
 
-    private static final Pattern NEVER_SENDS = Pattern.compile(
-            "AWS::(SQS|SNS|IAM|KMS|SSM|ECS|ApplicationAutoScaling)::.*|.*(Permission|Policy|Dashboard|Connector)");
+    private static final Pattern NEVER_SENDS =
+            Pattern.compile("AWS::(SQS|SNS|IAM|KMS|SSM|ECS|ApplicationAutoScaling)::.*"
+                    + "|.*(Permission|Policy|Dashboard|Connector|CloudFormation::Stack|Serverless::Application)");
     private static final Pattern ONLY_MENTIONS = Pattern.compile("Events|EventSourceArn|Source|Dimensions|Metrics|Tags"
             + "|Environment(Variables)?|Policies|.*(PolicyDocument|Description)");
 
@@ -22,25 +25,40 @@ record SourceScanner(Template template, Draft draft) {
     private static final Pattern ADDRESS = Pattern.compile("(:sns:[\\w-]{1,63}:)?[0-9]{12}[:/]([\\w-]++(\\.fifo)?)");
 
     void warn(Findings findings) {
+        List<Resource> functions = new ArrayList<>();
         for (Resource resource : template.resources.values()) {
-            Set<String> targets = new TreeSet<>();
-            Value properties = resource.body().at("Properties");
-            if (properties != null && !NEVER_SENDS.matcher(resource.type()).matches()) {
-                scan(properties, targets);
+            String targets = targets(resource);
+            if (targets.isEmpty() || !template.mayExist(resource)) {
+                continue;
             }
-            if (!targets.isEmpty() && template.mayExist(resource)) {
-                findings.warn(resource.location(), explain(resource, String.join(" and ", targets)));
+            if (resource.isFunction() || resource.type().equals("AWS::Lambda::EventInvokeConfig")) {
+                functions.add(resource); // a template often gives each of its functions a dead-letter queue
+            } else {
+                findings.warn(
+                        resource.location(),
+                        sends(resource) + ". Polyqueue does not emulate that, so send those messages yourself");
             }
+        }
+        if (!functions.isEmpty()) {
+            findings.warn(
+                    functions.get(0).location(),
+                    sends(functions.get(0)) + " only after an asynchronous invocation, and Polyqueue never does"
+                            + (functions.size() == 1 ? "" : ". The same goes for " + (functions.size() - 1) + " more")
+                            + ". Failed messages from an SQS trigger need a RedrivePolicy on their queue instead");
         }
     }
 
-    private static String explain(Resource source, String targets) {
-        String start = "on AWS, %s (%s) sends to %s".formatted(source.id(), source.type(), targets);
-        if (source.isFunction() || source.type().equals("AWS::Lambda::EventInvokeConfig")) {
-            return start + " only after an asynchronous invocation, and Polyqueue never does. Messages from an SQS"
-                    + " trigger do not go there when they fail: for those, give their queue a RedrivePolicy";
+    private String sends(Resource source) {
+        return "on AWS, %s (%s) sends to %s".formatted(source.id(), source.type(), targets(source));
+    }
+
+    private String targets(Resource resource) {
+        Set<String> targets = new TreeSet<>();
+        Value properties = resource.body().at("Properties");
+        if (properties != null && !NEVER_SENDS.matcher(resource.type()).matches()) {
+            scan(properties, targets);
         }
-        return start + ". Polyqueue does not emulate that, so send those messages yourself";
+        return String.join(" and ", targets);
     }
 
     private void scan(Value written, Set<String> targets) {

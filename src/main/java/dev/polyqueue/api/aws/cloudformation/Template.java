@@ -156,6 +156,17 @@ final class Template {
         return value;
     }
 
+    boolean hasDefault(String parameter) {
+        return parameters.containsKey(parameter) && parameters.get(parameter).at("Default") != null;
+    }
+
+    /** A key with the stack's name in front if it is a parameter that another template has too. */
+    String ownKey(String key) {
+        boolean isShared = parameters.containsKey(key)
+                && application.templates.stream().anyMatch(other -> other != this && other.parameters.containsKey(key));
+        return isShared ? stack + "." + key : key;
+    }
+
     /** The keys under which a supplied value means something to this template. */
     Stream<String> knownKeys() {
         return Stream.concat(parameters.keySet().stream(), usedKeys.stream())

@@ -18,9 +18,17 @@ final class TemplateException extends RuntimeException {
     final Reason reason;
     final transient Location location;
 
+    /** The key under which the user can supply the value; empty if none would help. */
+    final String key;
+
     /** @param text what is wrong and how to fix it, without a full stop */
     TemplateException(Reason reason, Location location, String text) {
+        this(reason, location, text, "");
+    }
+
+    TemplateException(Reason reason, Location location, String text, String key) {
         super(Problems.shorten(text), null, false, false);
+        this.key = Problems.excerpt(key);
         this.reason = reason;
         this.location = location;
     }

@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
  */
 final class Translation {
 
-    private static final String IN_ARN = ":([\\w*-]{0,63}+):([0-9]{12}|\\*):";
+    private static final String IN_ARN = ":([\\w*-]{0,63}+):([0-9]{12}|\\*)(?!\\w)";
     private static final Pattern ADDRESS = Pattern.compile("arn:aws[a-z-]{0,20}+:(sqs|sns|lambda)" + IN_ARN);
     private static final Pattern ANY_ARN = Pattern.compile("arn:aws[a-z-]{0,20}+:([\\w*-]{1,63}+)" + IN_ARN);
     private static final Pattern QUEUE_URL = Pattern.compile(
-            "https?://(?:sqs\\.([\\w-]{1,63}+)|(?:([\\w-]{1,63}+)\\.)?queue)\\.amazonaws\\.com(?:\\.cn)?/([0-9]{12})/");
+            "https?://(?:sqs\\.([\\w-]{1,63}+)|(?:([\\w-]{1,63}+)\\.)?queue)\\.amazonaws\\.com(?:\\.cn)?/([0-9]{12})(?!\\w)");
 
     /** A whole value, also in a policy that is written as one text. */
     private static final Pattern WORD = Pattern.compile("(?<![^\"])[\\w-]{1,63}+(?![^\"])");
@@ -49,6 +49,11 @@ final class Translation {
         }
     }
 
+    /** An ARN in the test's account and region. */
+    String arn(String service, String resource) {
+        return new Arn(Arn.partitionOf(region), service, region, account, resource).toString();
+    }
+
     boolean isLocalAccount(String translated) {
         return translated.equals(account) || translated.equals(defaultAccount);
     }
@@ -62,16 +67,22 @@ final class Translation {
             }
             String written = Objects.toString(url.group(1), Objects.toString(url.group(2), "us-east-1"));
             String moved = deployed.contains(written) ? region : written;
-            return "https://sqs." + moved + "." + Template.urlSuffix(moved) + "/" + account + "/";
+            return "https://sqs." + moved + "." + Template.urlSuffix(moved) + "/" + account;
         });
+    }
+
+    /** A handler may also put an address together from an account or a region that has a variable of its own. */
+    String ofVariable(String text) {
+        return ofWord(ofAddresses(text));
     }
 
     /** A policy also names accounts and regions by themselves, and in the ARNs of principals and sources. */
     private String ofPolicy(String text) {
-        return WORD.matcher(ofArns(ANY_ARN, text))
-                .replaceAll(word -> deployments.containsKey(word.group())
-                        ? account
-                        : regions.contains(word.group()) ? region : word.group());
+        return WORD.matcher(ofArns(ANY_ARN, text)).replaceAll(word -> ofWord(word.group()));
+    }
+
+    private String ofWord(String word) {
+        return deployments.containsKey(word) ? account : regions.contains(word) ? region : word;
     }
 
     private String ofArns(Pattern arns, String text) {
@@ -82,7 +93,7 @@ final class Translation {
                 return arn.group();
             }
             String moved = deployed.contains(arn.group(2)) ? region : arn.group(2);
-            return new Arn(Arn.partitionOf(region), arn.group(1), moved, isAnyAccount ? "*" : account, "").toString();
+            return String.join(":", "arn", Arn.partitionOf(region), arn.group(1), moved, isAnyAccount ? "*" : account);
         });
     }
 

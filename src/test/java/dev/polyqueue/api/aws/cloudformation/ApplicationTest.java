@@ -149,6 +149,11 @@ class ApplicationTest {
             arn:aws:sns:eu-west-2:111122223333:t               | arn:aws:sns:eu-west-2:999999999999:t
             arn:aws:sns:eu-west-1:444455556666:t               | arn:aws:sns:eu-west-1:444455556666:t
             !Sub 'b-${AWS::AccountId}-${AWS::Region}'          | b-111122223333-eu-west-1
+            arn:aws:sns:eu-west-1:111122223333                 | arn:aws:sns:us-east-1:999999999999
+            https://sqs.eu-west-1.amazonaws.com/111122223333   | https://sqs.us-east-1.amazonaws.com/999999999999
+            arn:aws:sns:eu-west-1:1111222233334:t              | arn:aws:sns:eu-west-1:1111222233334:t
+            !Ref 'AWS::Region'                                 | us-east-1
+            !Ref 'AWS::AccountId'                              | 999999999999
             !FindInMap [M, !Ref 'AWS::AccountId', k]           | found
             """)
     void onlyTheDeploymentsAddressesAreTranslated(String written, String expected) {
@@ -259,8 +264,84 @@ class ApplicationTest {
                 Resources:
                   Q: {Type: AWS::SQS::Queue}
                   F: {Type: AWS::Serverless::Function, Properties: {DeadLetterQueue: {TargetArn: !GetAtt Q.Arn}}}
+                  G: {Type: AWS::Serverless::Function, Properties: {DeadLetterQueue: {TargetArn: !GetAtt Q.Arn}}}
                 """);
 
-        assertThat(converted.warnings()).singleElement().asString().contains("only after an asynchronous invocation");
+        assertThat(converted.warnings())
+                .singleElement()
+                .asString()
+                .contains("only after an asynchronous invocation", "1 more");
+    }
+
+    @Test
+    void anImportedTopicIsFifoIfAnyOfItsQueuesIs() {
+        String subscribing = """
+                Resources:
+                  Q: {Type: AWS::SQS::Queue, Properties: {FifoQueue: %s}}
+                  S:
+                    Type: AWS::SNS::Subscription
+                    Properties: {TopicArn: !ImportValue events, Protocol: sqs, Endpoint: !GetAtt Q.Arn}
+                """;
+
+        Converted converted = load(subscribing.formatted(false), subscribing.formatted(true));
+
+        assertThat(at(converted, "/sns/topics").findValuesAsString("name")).containsExactly("imported-events.fifo");
+    }
+
+    @Test
+    void aChildWarnsOfDefaultsThatItsParentOverrides() {
+        String parent = """
+                Resources:
+                  Q: {Type: AWS::SQS::Queue}
+                  C:
+                    Type: AWS::Serverless::Application
+                    Properties: {Location: s1/template.yaml, Parameters: {Delay: 60, Queue: !GetAtt Q.Arn}}
+                """;
+        String child = queue("DelaySeconds: !Ref Delay") + "Parameters: {Delay: {Default: 3}, Queue: {Type: String}}";
+        assertThat(load(parent, child).warnings()).singleElement().asString().contains("its defaults", "Set Delay in");
+
+        parameters.put("Delay", "60");
+
+        assertThat(load(parent, child).warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"eu-west-1, 0", "us-west-2, 1", "us-east-1, 1"})
+    void aTriggersQueueMustBeInItsFunctionsRegion(String region, int warnings) {
+        parameters.putAll(DEPLOYMENT);
+
+        Converted converted = load(CONSUMING.formatted("'arn:aws:sqs:" + region + ":111122223333:orders'"));
+
+        assertThat(converted.warnings())
+                .filteredOn(line -> line.contains("AWS would refuse"))
+                .hasSize(warnings);
+    }
+
+    @Test
+    void aMissingValueIsReportedOnceForEachStackThatNeedsIt() {
+        String template = queue("DelaySeconds: !Ref P, VisibilityTimeout: !Ref P") + "Parameters: {P: {Type: String}}";
+
+        convert(template, template);
+
+        assertThat(problems.lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("Set P (or s0.P for this stack alone)"),
+                        line -> assertThat(line).contains("Set P (or s1.P for this stack alone)"));
+    }
+
+    @Test
+    void anUnknownConditionHidesOnlyItsOwnVariables() {
+        Converted converted = load("""
+                Parameters: {P: {Type: String}}
+                Conditions: {C: !Equals [!Ref P, a]}
+                Globals: {Function: {Environment: {Variables: {KEPT: a, REPLACED: a}}}}
+                Resources:
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties: {Environment: !If [C, {Variables: {REPLACED: b}}, {Variables: {ADDED: b}}]}
+                """);
+
+        assertThat(converted.resources().get(0).environment()).containsOnlyKeys("KEPT");
+        assertThat(converted.resources().get(0).unresolved()).containsOnlyKeys("REPLACED", "ADDED");
     }
 }

@@ -229,7 +229,6 @@ class CloudFormationConverterTest {
                 .satisfiesExactly(
                         rule -> assertThat(rule).contains("Rule (AWS::Events::Rule) sends to the queue q"),
                         bucket -> assertThat(bucket).contains("Bucket (AWS::S3::Bucket) sends to the queue q"),
-                        stack -> assertThat(stack).contains("Nested", "the topic T"),
                         stack -> assertThat(stack).contains("the nested stack Nested is not loaded"));
         assertThat(converted.summary())
                 .startsWith("Loaded 1 queue, 1 topic from t.yaml. Skipped 1 AWS::CloudFormation::Stack, ");
@@ -391,7 +390,12 @@ class CloudFormationConverterTest {
         assertThat(converted.warnings()).hasSize(101).allMatch(line -> line.length() < 1_100);
         assertThat(converted.warnings().get(0)).contains("skipping the policy").endsWith("x=<value>");
         assertThat(converted.summary()).hasSizeLessThan(9_000);
-        assertThat(converted.resources().get(0).unresolved().get(TemplateResource.ALL_VARIABLES))
+        assertThat(converted
+                        .resources()
+                        .get(0)
+                        .unresolved()
+                        .get(TemplateResource.UNNAMED)
+                        .reason())
                 .hasSizeLessThan(1_100);
     }
 
