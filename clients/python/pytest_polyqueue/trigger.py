@@ -2,7 +2,9 @@
 
 import contextlib
 import decimal
+import filecmp
 import http.server
+import importlib.machinery
 import importlib.util
 import json
 import secrets
@@ -104,7 +106,7 @@ class Trigger:
         with self._attaching:
             self._attached = self._call("POST", self._path, {"endpoint": self._listener.url, **self._members})
 
-    def _take_turn(self) -> contextlib.AbstractContextManager[None]:
+    def _take_turn(self) -> contextlib.AbstractContextManager[Callable[[], bool]]:
         return TURNS.take(self._owner, self._attached["functionName"], self._variables, self._module)
 
     def _invoke(self, event: bytes) -> str:
@@ -116,9 +118,10 @@ class Trigger:
         warning = (
             f"The function {name} ran longer than its Timeout of {timeout} s. AWS would stop it and retry the event"
         )
-        overdue = threading.Timer(timeout, self._warn, [warning])  # the handler may never return
-        overdue.daemon = True
-        with self._take_turn():
+        with self._take_turn() as lasts:
+            # A timer, because the handler may never return. Once its test has ended, it must not blame the next one
+            overdue = threading.Timer(timeout, lambda: self._warn(warning) if lasts() else None)
+            overdue.daemon = True
             overdue.start()
             try:
                 result = self._handler(json.loads(event), LambdaContext(name, arn, timeout))
@@ -150,12 +153,31 @@ def _is_installed(file: Path) -> bool:
 
 
 def _load(module: ModuleType, attribute: str) -> Handler:
-    if module.__spec__ and module.__spec__.loader:
-        module.__spec__.loader.exec_module(module)
+    loader = module.__loader__
+    if loader:
+        loader.exec_module(module)
+    if isinstance(loader, importlib.machinery.SourceFileLoader) and (code := loader.get_code(module.__name__)):
+        _check_neighbors(Path(loader.path), code.co_names)
     function: Handler = getattr(module, attribute)
     if not callable(function):
         raise TypeError(f"{module.__name__}.{attribute} must be a function, not {function.__class__.__name__}")
     return function
+
+
+def _check_neighbors(file: Path, names: tuple[str, ...]) -> None:
+    """On AWS, each function imports its own utils.py. Here, the first one on the path serves them all."""
+    for name in names:
+        own, imported = file.with_name(f"{name}.py"), getattr(sys.modules.get(name), "__file__", None)
+        if (
+            imported
+            and own.is_file()
+            and not _is_installed(Path(imported).resolve())
+            and not filecmp.cmp(own, imported, False)
+        ):
+            raise ImportError(
+                f"{file} has imported {imported} instead of {own}, because all handlers share one process."
+                " Rename one of the two, or test these functions in separate runs"
+            )
 
 
 def _decimal_as_number(value: object) -> float:

@@ -6,7 +6,7 @@ import os
 import re
 import sys
 import threading
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from types import ModuleType
 
 # The variables that would select other credentials, or make SDKs ignore our endpoints
@@ -37,6 +37,10 @@ class _Turn:
     variables: Mapping[str, str | None]
     module: ModuleType | None
 
+    def can_run_with(self, other: "_Turn") -> bool:
+        are_copies = self.module and other.module and self.module.__name__ == other.module.__name__
+        return self.variables == other.variables and (self.module is other.module or not are_copies)
+
 
 class Turns:
     """First come, first served. Neighbors in the line that have the same variables run together."""
@@ -51,8 +55,11 @@ class Turns:
     @contextlib.contextmanager
     def take(
         self, owner: object, function: str, variables: Mapping[str, str | None], module: ModuleType | None = None
-    ) -> Iterator[None]:
-        """Waits until the process has these variables and this copy of a module, and keeps them for the block."""
+    ) -> Iterator[Callable[[], bool]]:
+        """Waits until the process has these variables and this copy of a module, and keeps them for the block.
+
+        Yields a function that tells whether the turn still lasts.
+        """
         turn = _Turn(owner, function, variables, module)
         try:
             with self._changed:
@@ -64,7 +71,7 @@ class Turns:
                     )
                 if turn not in self._line:
                     raise RuntimeError(f"The test ended before the function {function} had its turn")
-            yield
+            yield lambda: turn in self._line
         finally:
             with self._changed:
                 self._update([each for each in self._line if each is not turn])
@@ -75,7 +82,7 @@ class Turns:
             self._update([each for each in self._line if each.owner is not owner])
 
     def _is_due(self, turn: _Turn) -> bool:
-        return all(each.variables == turn.variables for each in self._line[: self._line.index(turn)])
+        return all(turn.can_run_with(each) for each in self._line[: self._line.index(turn)])
 
     def _update(self, line: list[_Turn]) -> None:
         self._line = line
@@ -84,7 +91,7 @@ class Turns:
             assign(self._earlier)
             self._applied, self._earlier = wanted, {name: os.environ.get(name) for name in wanted}
             assign(wanted)
-        self._register({turn.module.__name__: turn.module for turn in reversed(line) if turn.module})
+        self._register({turn.module.__name__: turn.module for turn in line if turn.module and self._is_due(turn)})
         self._changed.notify_all()
 
     def _register(self, modules: dict[str, ModuleType]) -> None:

@@ -82,6 +82,19 @@ def test_modules_with_the_same_name_must_be_told_apart(account, tmp_path, monkey
         assert directory in account.expect(source, "invokeFailed")[0]["reason"]
 
 
+def test_a_handler_must_not_import_the_module_of_another_function(account, tmp_path, monkeypatch):
+    for directory, value in (("copy", 1), ("other", 2), ("first", 1)):
+        (tmp_path / directory).mkdir()
+        (tmp_path / directory / "neighbor.py").write_text(f"VALUE = {value}")
+        (tmp_path / directory / f"in_{directory}.py").write_text("from neighbor import VALUE\nhandler = print")
+        monkeypatch.syspath_prepend(tmp_path / directory)
+
+    account.trigger("First", "in_first.handler")
+    account.trigger("Second", "in_copy.handler")
+    with pytest.raises(ImportError, match=r"first.neighbor.py instead of .*other.neighbor.py"):
+        account.trigger("Slow", "in_other.handler")
+
+
 def test_a_running_handler_finds_its_own_module(account, write_module):
     write_module("import pickle\nclass Order: pass\ndef handler(event, context): pickle.dumps(Order())")
     account.trigger("First", "function.handler")
@@ -172,6 +185,25 @@ def test_a_handler_that_outlasts_its_timeout_finishes_with_a_warning(account):
     [warning] = account.warnings()
     assert "Slow ran longer than its Timeout of 1 s" in warning
     account.reset()
+    assert account.warnings() == []
+
+
+def test_a_handler_that_outlasts_its_test_does_not_blame_the_next_one(account):
+    started, next_test, overdue = threading.Event(), threading.Event(), threading.Event()
+
+    def handler(event, context):
+        started.set()
+        next_test.wait(PATIENCE_SECONDS)
+        threading.Event().wait(1.2)  # longer than the function's Timeout
+        overdue.set()
+
+    account.trigger("Slow", handler)
+    send(account, "C")
+    assert started.wait(PATIENCE_SECONDS)
+    account.reset()
+    next_test.set()
+
+    assert overdue.wait(PATIENCE_SECONDS)
     assert account.warnings() == []
 
 

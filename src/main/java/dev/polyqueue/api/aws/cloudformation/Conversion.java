@@ -66,11 +66,17 @@ final class Conversion {
                 otherStacks);
     }
 
-    /** Such a queue's policy is in the stack that was not given, so assume that it allows the account's topics. */
+    /** Such a queue's policy is in the stack that was not given, so assume that it allows the subscriptions. */
     private void openExternalQueuesToTopics() {
         Translation local = application.translation;
-        draft.externalQueues.forEach((name, queue) ->
-                queue.keys().putIfAbsent("Policy", SamTransform.policy(local.arn("sns", "*"), local.arn("sqs", name))));
+        draft.topicsByQueue().forEach((name, topics) -> {
+            Draft.Declaration queue = draft.externalQueues.get(name);
+            if (queue != null && !draft.policyTargets.contains(queue)) {
+                List<String> arns =
+                        topics.stream().map(topic -> local.arn("sns", topic)).toList();
+                queue.keys().put("Policy", SamTransform.policy(arns, local.arn("sqs", name)));
+            }
+        });
     }
 
     private void warnOfExternalQueues() {

@@ -1,14 +1,19 @@
 package dev.polyqueue.api.aws.cloudformation;
 
+import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateResource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +41,9 @@ final class Draft {
     /** The functions that a queue or topic invokes. Others would only slow down the creation of an account. */
     final Map<String, Declaration> consumers = new LinkedHashMap<>();
 
+    /** The queues and topics for which a template has a policy, even one that was skipped. */
+    final Set<Declaration> policyTargets = Collections.newSetFromMap(new IdentityHashMap<>());
+
     /** Why a trigger was not created, by its function's name. */
     final Map<String, String> skippedTriggers = new HashMap<>();
 
@@ -45,6 +53,18 @@ final class Draft {
     @Nullable
     Declaration queue(String name) {
         return queues.getOrDefault(name, externalQueues.get(name));
+    }
+
+    /** The topics that send to a queue, because it is a subscription's endpoint or dead-letter queue. */
+    Map<String, Set<String>> topicsByQueue() {
+        Map<String, Set<String>> found = new HashMap<>();
+        topics.forEach((name, topic) -> topic.children.stream()
+                .flatMap(each -> Stream.of(each.at("Endpoint"), each.at("RedrivePolicy", "deadLetterTargetArn")))
+                .flatMap(address -> Arn.parse(Value.text(address)).stream())
+                .filter(arn -> arn.service().equals("sqs"))
+                .forEach(arn -> found.computeIfAbsent(arn.resource(), first -> new TreeSet<>())
+                        .add(name)));
+        return found;
     }
 
     Value toQueueFile(Location file) {

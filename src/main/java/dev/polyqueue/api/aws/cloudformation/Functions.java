@@ -69,8 +69,7 @@ record Functions(
         otherStacks.nameImport(source, "sqs", false);
         Arn queue = properties.arn(source, "sqs", "a queue");
         String function = functionName(properties.required(mapping, "FunctionName"));
-        if (!draft.queues.containsKey(queue.resource())
-                && !template.application.translation.isLocalAccount(queue.account())) {
+        if (isInAnotherAccount(queue)) {
             String reason =
                     Problems.excerpt(queue.toString()) + " is in another account. " + OtherStacks.HOW_TO_TRANSLATE;
             findings.warn(source.location(), "skipping " + mapping.id() + " because " + reason);
@@ -89,14 +88,21 @@ record Functions(
         template.usedIds.add(mapping.id());
     }
 
+    /** Unless the deployment's account is known, the name of a declared queue is taken to mean that queue. */
+    private boolean isInAnotherAccount(Arn queue) {
+        Translation translation = template.application.translation;
+        return !translation.isLocalAccount(queue.account())
+                && !(translation.isLocalAccount(template.account) && draft.queues.containsKey(queue.resource()));
+    }
+
     private void warnOfAnotherRegion(Value queueArn) {
         Arn.parse(template.exact.text(queueArn))
                 .filter(written -> !written.region().equals(template.region))
                 .ifPresent(written -> findings.warn(
                         queueArn.location(),
-                        "AWS would refuse this trigger, because its queue is in " + written.region()
-                                + " and its function is in " + template.region
-                                + ". To deploy to another region, set AWS::Region in the template parameters"));
+                        "this queue is in " + written.region()
+                                + ", but AWS requires it to be in its function's region, " + template.region
+                                + ". If you deploy to another region, set AWS::Region in the template parameters"));
     }
 
     /** Whether a mapping reads a stream or a broker. None of its values are needed then, not even its condition. */

@@ -64,6 +64,9 @@ record Policies(Template template, Draft draft, Findings findings, PropertyReade
     /** Leaves out a statement with a missing value only if it allows something, so that access is never widened. */
     private void setPolicy(Resource policy, @Nullable Declaration target, Value written) {
         Resolver resolver = template.withStandIns;
+        if (target != null) {
+            draft.policyTargets.add(target);
+        }
         Value document = resolver.evaluate(written);
         if (target == null || document == null) {
             return;

@@ -71,18 +71,12 @@ final class Translation {
         });
     }
 
-    /** A handler may also put an address together from an account or a region that has a variable of its own. */
-    String ofVariable(String text) {
-        return ofWord(ofAddresses(text));
-    }
-
     /** A policy also names accounts and regions by themselves, and in the ARNs of principals and sources. */
     private String ofPolicy(String text) {
-        return WORD.matcher(ofArns(ANY_ARN, text)).replaceAll(word -> ofWord(word.group()));
-    }
-
-    private String ofWord(String word) {
-        return deployments.containsKey(word) ? account : regions.contains(word) ? region : word;
+        return WORD.matcher(ofArns(ANY_ARN, text))
+                .replaceAll(word -> deployments.containsKey(word.group())
+                        ? account
+                        : regions.contains(word.group()) ? region : word.group());
     }
 
     private String ofArns(Pattern arns, String text) {

@@ -62,7 +62,7 @@ final class Variables {
         unresolved.remove(name);
         attempt(() -> Stream.ofNullable(resolver.evaluate(written))
                         .map(resolver::text)
-                        .forEach(text -> resolved.put(name, template.application.translation.ofVariable(text))))
+                        .forEach(text -> resolved.put(name, template.application.translation.ofAddresses(text))))
                 .ifPresent(failure -> putUnresolved(name, failure));
     }
 

@@ -152,8 +152,7 @@ class ApplicationTest {
             arn:aws:sns:eu-west-1:111122223333                 | arn:aws:sns:us-east-1:999999999999
             https://sqs.eu-west-1.amazonaws.com/111122223333   | https://sqs.us-east-1.amazonaws.com/999999999999
             arn:aws:sns:eu-west-1:1111222233334:t              | arn:aws:sns:eu-west-1:1111222233334:t
-            !Ref 'AWS::Region'                                 | us-east-1
-            !Ref 'AWS::AccountId'                              | 999999999999
+            !Ref 'AWS::Region'                                 | eu-west-1
             !FindInMap [M, !Ref 'AWS::AccountId', k]           | found
             """)
     void onlyTheDeploymentsAddressesAreTranslated(String written, String expected) {
@@ -313,7 +312,7 @@ class ApplicationTest {
         Converted converted = load(CONSUMING.formatted("'arn:aws:sqs:" + region + ":111122223333:orders'"));
 
         assertThat(converted.warnings())
-                .filteredOn(line -> line.contains("AWS would refuse"))
+                .filteredOn(line -> line.contains("function's region"))
                 .hasSize(warnings);
     }
 
@@ -343,5 +342,37 @@ class ApplicationTest {
 
         assertThat(converted.resources().get(0).environment()).containsOnlyKeys("KEPT");
         assertThat(converted.resources().get(0).unresolved()).containsOnlyKeys("REPLACED", "ADDED");
+    }
+
+    @Test
+    void aTriggerInTheWrongAccountIsSkippedEvenIfAQueueHasItsName() {
+        parameters.putAll(DEPLOYMENT);
+
+        Converted converted = load(EXPORTING, CONSUMING.formatted("'arn:aws:sqs:eu-west-1:444455556666:orders'"));
+
+        assertThat(converted.warnings()).singleElement().asString().contains("is in another account");
+    }
+
+    @Test
+    void aQueueOfAnotherStackAllowsOnlyItsTopicsAndOnlyIfNoPolicyNamesIt() {
+        String subscribing = """
+                Resources:
+                  T:
+                    Type: AWS::SNS::Topic
+                    Properties: {Subscription: [{Protocol: sqs, Endpoint: !ImportValue orders}]}
+                """;
+        String denying = """
+                Resources:
+                  P:
+                    Type: AWS::SQS::QueuePolicy
+                    Properties:
+                      Queues: [imported-orders]
+                      PolicyDocument: {Statement: [{Effect: Deny, Resource: !ImportValue unknown}]}
+                """;
+        String policy = "/sqs/externalQueues/0/Policy";
+
+        assertThat(at(load(subscribing), policy).toString()).contains("[\"arn:aws:sns:us-east-1:999999999999:T\"]");
+        assertThat(at(load(subscribing, denying), policy)).isEmpty();
+        assertThat(at(load(CONSUMING.formatted("!ImportValue orders")), policy)).isEmpty();
     }
 }
