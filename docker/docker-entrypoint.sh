@@ -73,6 +73,23 @@ for argument; do
   esac
 done
 
+# The last word on the setting counts, as it does for the server
+throwaway=${POLYQUEUE_THROWAWAY:-}
+for option in "${options[@]}" "${settings[@]}"; do
+  [[ ! $option =~ ^(-D|--)polyqueue\.throwaway=(.*) ]] || throwaway=${BASH_REMATCH[2]}
+done
+if [[ ${throwaway,,} =~ ^(true|on|yes|1)$ ]]; then
+  # The server refuses a data directory of the user's own
+  [[ ${POLYQUEUE_DATA_DIR:-} != /var/lib/polyqueue/data ]] || unset POLYQUEUE_DATA_DIR
+  compiler=(-XX:TieredStopAtLevel=1)
+else
+  # Less inlining lets the optimizing compiler finish sooner; see bench/results.md
+  compiler=(-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000)
+fi
+# The user's own compiler options replace ours. Java reads these two variables before its command line
+given="${options[*]} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+[[ $given =~ -XX:[^[:space:]]*(Tiered|Inline|CompilationMode) ]] || options=("${compiler[@]}" "${options[@]}")
+
 # Java refuses to start with two garbage collectors
 [[ " ${options[*]} " =~ \ -XX:\+Use(G1|Parallel|Z|Shenandoah)GC\  ]] || options=(-XX:+UseSerialGC "${options[@]}")
 

@@ -8,6 +8,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work" || true' EXIT
 chmod 755 "$work" # if root runs this script, PostgreSQL can run as another user
 
+echo 'Training the server on typical requests, so that containers start faster. This can take two minutes.'
 XDG_CACHE_HOME=$work/cache java -cp "$1" dev.polyqueue.cache.Training "$1" "$2/polyqueue.aot" "$work" \
   >"$work/log" || { cat "$work/log" >&2; exit 1; }
 [ -s "$2/polyqueue.aot" ] || { echo "Java did not write the AOT cache $2/polyqueue.aot" >&2; exit 1; }

@@ -184,7 +184,7 @@ check_builder "the classic builder" 0
 check_builder BuildKit 1
 check "the README's command loads its OCI sample" oci_sample
 check "compose.embedded.yml refuses a missing queue file, loads ElasticMQ's, and is strict" embedded_queue_file
-check "the command in docs/guides/docker-compose.md passes, and fails with a planted bug" go_commands
+check "the command in docs/guides/docker-compose.md passes, then fails without its dead-letter queue or with a bug" go_commands
 check "the command in docs/guides/moving-from-localstack.md" from_localstack
 check "the command in docs/guides/moving-from-elasticmq.md, with its queues" from_elasticmq
 check "a compose file for LocalStack: init scripts, awslocal, an init container, a clean stop, a restart" like_localstack

@@ -13,9 +13,9 @@ checkout=$PWD
 out=$PWD/target/release
 version=$(awk -F '[<>]' '/<version>/ && ++n == 2 { sub(/-SNAPSHOT$/, "", $3); print $3; exit }' pom.xml)
 
-# Each is <platform, as the clients name it>:<platform, as PostgreSQL's archives on Maven Central name it>
-platforms=(linux-amd64:linux-amd64 linux-arm64:linux-arm64v8 mac-amd64:darwin-amd64 mac-arm64:darwin-arm64v8
-  windows-amd64:windows-amd64)
+# Each platform, as it is named by the clients, by PostgreSQL's archives, and by Amazon Corretto Crypto Provider
+platforms=(linux-amd64:linux-amd64:linux-x86_64 linux-arm64:linux-arm64v8:linux-aarch_64
+  mac-amd64:darwin-amd64:osx-x86_64 mac-arm64:darwin-arm64v8:osx-aarch_64 windows-amd64:windows-amd64:)
 
 # The build works on a copy of the files that Git knows, because it changes some, and must not pick up an earlier build
 copy=$(mktemp -d)
@@ -31,14 +31,20 @@ rm clients/{node,python}/README.md.old
 jars='{}'
 compiled=false
 for entry in "${platforms[@]}"; do
-  platform=${entry%:*} postgres=embedded-postgres-binaries-${entry#*:}
+  IFS=: read -r platform postgres corretto <<< "$entry"
+  postgres=embedded-postgres-binaries-$postgres
+  profiles=release,corretto
+  [[ -n $corretto ]] || profiles='release,!corretto'
   name=polyqueue-$version-$platform
   echo "Building $name.jar"
   rm -f target/polyqueue.jar
-  mvn -q -B -P release -Dmaven.test.skip -Dmaven.main.skip=$compiled -Dpostgres.binaries.artifact="$postgres" package
+  mvn -q -B -P "$profiles" -Dmaven.test.skip -Dmaven.main.skip=$compiled -Dpostgres.binaries.artifact="$postgres" \
+    -Dcorretto.classifier="$corretto" package
   compiled=true
   bundled=$(jar tf target/polyqueue.jar | sed -n 's|.*/\(embedded-postgres-binaries-.*\)-[0-9.]*\.jar$|\1|p')
   [[ $bundled == "$postgres" ]] || { echo "$name.jar must contain only $postgres, but contains: $bundled" >&2; exit 1; }
+  bundled=$(jar tf target/polyqueue.jar | sed -n 's|.*/AmazonCorrettoCryptoProvider-[0-9.]*-\(.*\)\.jar$|\1|p')
+  [[ $bundled == "$corretto" ]] || { echo "$name.jar contains the wrong RSA library: ${bundled:-none}" >&2; exit 1; }
   cp target/polyqueue.jar "$out/github/$name.jar"
   cp target/classes/META-INF/sbom/application.cdx.json "$out/github/$name.cdx.json"
   jars=$(jq --arg platform "$platform" --arg path "v$version/$name.jar" --argjson size "$(wc -c < target/polyqueue.jar)" \

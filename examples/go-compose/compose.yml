@@ -3,8 +3,8 @@ services:
   polyqueue:
     image: polyqueue
     pull_policy: never # you built it
-    command: -XX:TieredStopAtLevel=1 # faster for short test runs
     environment:
+      POLYQUEUE_THROWAWAY: "true" # start empty every time, and keep nothing
       POLYQUEUE_QUEUES: /etc/polyqueue/queues.yaml
       POLYQUEUE_AWS_LENIENT: "false" # reject what AWS would reject
     volumes:

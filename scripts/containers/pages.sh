@@ -108,9 +108,10 @@ embedded_queue_file() {
   is_strict "http://localhost:$POLYQUEUE_PORT"
 }
 
-# Runs the guide's command in a copy of the example, first as it is and then with a planted bug
+# Runs the guide's command in a copy of the example, first as it is and then with each of two planted bugs. The first
+# changes only the queue file, so Compose starts the server's container again, with the same volume
 go_commands() {
-  local command bug=$PWD/scripts/examples/bugs/go-compose/never-deletes.patch
+  local command bug bugs=$PWD/scripts/examples/bugs/go-compose
   POLYQUEUE_PORT=$(free_port)
   export COMPOSE_PROJECT_NAME=polyqueue-go POLYQUEUE_PORT
   command=$(snippet docs/guides/docker-compose.md '<!-- go-command -->')
@@ -122,9 +123,12 @@ go_commands() {
   [[ $(grep -c -- '--- PASS' "$work/go.log") == "$(cat ./*_test.go | grep -c '^func Test')" ]]
 
   git init -q # or else git would apply the patch relative to a repository around it
-  git apply "$bug"
-  if eval "$command" >"$work/go.log"; then return 1; fi
-  grep -F "$(sed -n '1s/^Expect: //p' "$bug")" "$work/go.log"
+  for bug in "$bugs"/{no-dead-letter-queue,never-deletes}.patch; do
+    git apply "$bug"
+    if eval "$command" >"$work/go.log"; then return 1; fi
+    grep -F "$(sed -n '1s/^Expect: //p' "$bug")" "$work/go.log"
+    git apply --reverse "$bug"
+  done
 }
 
 citus_command() {

@@ -1,4 +1,4 @@
-// The recipe in the guide to SNS. It needs a server of its own, so RunSettingsIT runs it.
+// The recipe in the guide to SNS. It needs a server of its own, so RunSettingsIT and RsaIT run it.
 const assert = require('node:assert');
 const { once } = require('node:events');
 const http = require('node:http');

@@ -127,6 +127,26 @@ def keeping_keys_under_moto() -> Iterator[None]:
         yield
 
 
+@contextlib.contextmanager
+def sharing_botocore_models() -> Iterator[None]:
+    """Lets each test's new session use the API descriptions that earlier ones have read. They hold no credentials."""
+    with pytest.MonkeyPatch.context() as patch:
+        if session := sys.modules.get("botocore.session"):
+            patch.setattr(session, "create_loader", _shared_loader, raising=False)
+        yield
+
+
+def _shared_loader(data_path: str | None = None) -> Any:
+    loader = _loader(data_path)
+    loader.search_paths[:] = dict.fromkeys(loader.search_paths)  # boto3 appends its own path for each session
+    return loader
+
+
+@functools.cache
+def _loader(data_path: str | None) -> Any:
+    return sys.modules["botocore.loaders"].create_loader(data_path)
+
+
 def clients_without_account() -> set[Any]:
     """The botocore SQS and SNS clients whose requests would go to AWS or to the dead endpoint."""
     botocore = sys.modules.get("botocore.client")

@@ -13,7 +13,14 @@ from typing import Any
 import pytest
 
 from .client import CheckFailed, Polyqueue, PolyqueueWarning
-from .environment import clients_without_account, dead_endpoints, dummy_keys, keeping_keys_under_moto, pointing_at
+from .environment import (
+    clients_without_account,
+    dead_endpoints,
+    dummy_keys,
+    keeping_keys_under_moto,
+    pointing_at,
+    sharing_botocore_models,
+)
 from .moto_requests import leaving_requests_to_moto
 from .server import Server
 from .settings import chosen_settings, template_parameters
@@ -285,7 +292,9 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
         run.isolate(keys=bool(run.live_fixtures), endpoints=False)
     has_account = run.test_uses_polyqueue or run.mode != "per-test"
     try:
-        with keeping_keys_under_moto() if has_account else contextlib.nullcontext():
+        if not has_account:
+            return (yield)
+        with keeping_keys_under_moto(), sharing_botocore_models():
             return (yield)
     finally:
         run.test_uses_polyqueue = None

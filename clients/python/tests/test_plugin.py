@@ -58,6 +58,24 @@ def test_an_application_that_connects_when_it_is_imported_shares_an_account_that
     assert_deleted((project.path / "url").read_text())
 
 
+def test_boto3_reads_its_models_once_but_gets_the_keys_of_each_test(project):
+    project.makepyfile(
+        """
+        import boto3, botocore.loaders, pytest
+
+        @pytest.mark.parametrize("time", [1, 2, 3])
+        def test(polyqueue, time, monkeypatch):
+            if time > 1:
+                monkeypatch.delattr(botocore.loaders.JSONFileLoader, "load_file")
+
+            assert f"/{polyqueue.account}/" in boto3.resource("sqs").create_queue(QueueName="orders").url
+            assert len(boto3.DEFAULT_SESSION._loader.search_paths) <= 4
+        """
+    )
+
+    project.runpytest_subprocess().assert_outcomes(passed=3)
+
+
 def test_without_settings_each_test_has_an_account_unless_a_fixture_shares_one(project, monkeypatch):
     monkeypatch.setenv("AWS_SESSION_TOKEN", "mine")
     project.makepyfile(

@@ -116,6 +116,18 @@ final class Deployment {
         return resource;
     }
 
+    URI url(int server) {
+        return urls.get(server);
+    }
+
+    /** The memory of the servers and of every process that they have started. */
+    double mebibytesWithChildren() {
+        return servers.stream()
+                .flatMap(server -> Stream.concat(Stream.of(server), server.descendants()))
+                .mapToDouble(Procfs::mebibytes)
+                .sum();
+    }
+
     int servers() {
         return servers.size();
     }

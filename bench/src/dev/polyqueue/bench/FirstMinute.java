@@ -13,12 +13,12 @@ final class FirstMinute {
     private static final int TESTS = 200;
     private static final int MESSAGES = 3;
     private static final Api SQS = new SqsApi(false);
-    private static final List<ToDoubleFunction<Seconds>> COLUMNS =
-            List.of(Seconds::start, Seconds::tests, seconds -> seconds.start + seconds.tests);
+    private static final List<ToDoubleFunction<Round>> COLUMNS =
+            List.of(Round::start, Round::tests, round -> round.start + round.tests);
 
-    private final Map<String, List<Seconds>> rounds = new LinkedHashMap<>();
+    private final Map<String, List<Round>> rounds = new LinkedHashMap<>();
 
-    private record Seconds(double start, double tests) {}
+    private record Round(double start, double tests, double mebibytes) {}
 
     /** @param begin the {@link System#nanoTime} at which the server's process was started */
     void runTests(String server, Deployment deployment, long begin) throws IOException {
@@ -28,9 +28,10 @@ final class FirstMinute {
                 runTest(client, "test-" + i);
             }
         }
-        Seconds seconds = new Seconds((ready - begin) / 1e9, (System.nanoTime() - ready) / 1e9);
-        rounds.computeIfAbsent(server, any -> new ArrayList<>()).add(seconds);
-        Benchmark.log("%5.1f s + %5.1f s  %s".formatted(seconds.start, seconds.tests, server));
+        Round round =
+                new Round((ready - begin) / 1e9, (System.nanoTime() - ready) / 1e9, deployment.mebibytesWithChildren());
+        rounds.computeIfAbsent(server, any -> new ArrayList<>()).add(round);
+        Benchmark.log("%5.1f s + %5.1f s  %s".formatted(round.start, round.tests, server));
     }
 
     private static void runTest(Client client, String name) {
@@ -51,30 +52,30 @@ final class FirstMinute {
     }
 
     String markdown() {
-        List<Seconds> peer = rounds.values().iterator().next();
+        List<Round> peer = rounds.values().iterator().next();
         StringBuilder table = new StringBuilder("""
                 ## The first minute
 
                 Seconds: the median of %d rounds, with the range in parentheses. Ratios are to ElasticMQ.
 
-                | Server | Start | Ratio | %d tests | Ratio | Both | Ratio |
-                | --- | --: | --: | --: | --: | --: | --: |
+                | Server | Start | Ratio | %d tests | Ratio | Both | Ratio | MiB afterward |
+                | --- | --: | --: | --: | --: | --: | --: | --: |
                 """.formatted(peer.size(), TESTS));
-        rounds.forEach((server, seconds) -> {
+        rounds.forEach((server, own) -> {
             table.append("| ").append(server);
-            for (ToDoubleFunction<Seconds> column : COLUMNS) {
-                List<Double> values = sorted(seconds, column);
+            for (ToDoubleFunction<Round> column : COLUMNS) {
+                List<Double> values = sorted(own, column);
                 double median = Starts.median(values);
                 double ratio = median / Starts.median(sorted(peer, column));
                 table.append(" | %.1f (%.1f to %.1f) | %.2f"
                         .formatted(median, values.get(0), values.get(values.size() - 1), ratio));
             }
-            table.append(" |\n");
+            table.append(" | %.0f |\n".formatted(Starts.median(sorted(own, Round::mebibytes))));
         });
         return table.toString();
     }
 
-    private static List<Double> sorted(List<Seconds> rounds, ToDoubleFunction<Seconds> column) {
+    private static List<Double> sorted(List<Round> rounds, ToDoubleFunction<Round> column) {
         return rounds.stream().map(column::applyAsDouble).sorted().toList();
     }
 }

@@ -16,7 +16,7 @@ record SnsEmulator(String name, IntFunction<List<String>> command) implements Co
 
     @Override
     public boolean runs(Case candidate) {
-        return candidate.kind() == Case.Kind.SNS;
+        return candidate.kind() == Case.Kind.SNS || candidate.name().equals("cycle");
     }
 
     @Override

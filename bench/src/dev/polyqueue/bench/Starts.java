@@ -9,9 +9,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -23,7 +26,7 @@ import picocli.CommandLine.Option;
 /** Measures how long a user waits for a server, beside ElasticMQ; see "Starts" in {@code bench/README.md}. */
 @Command(
         name = "starts",
-        description = "Measure starts and the first minute",
+        description = "Measure starts, the first minute and tests with an SDK",
         sortOptions = false,
         usageHelpWidth = 120)
 final class Starts implements Callable<Integer> {
@@ -31,6 +34,8 @@ final class Starts implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(15);
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
     private static final Path JAR = Path.of("target", "polyqueue.jar").toAbsolutePath();
+    private static final Path TESTS = Path.of("bench", "python").toAbsolutePath();
+    private static final String THROWAWAY = "--polyqueue.throwaway=true";
     private static final String IMAGE = "polyqueue-bench";
     private static final String ELASTICMQ = "ElasticMQ, until a message is accepted";
 
@@ -47,8 +52,12 @@ final class Starts implements Callable<Integer> {
     @Option(names = "--repetitions", paramLabel = "N", description = "Repetitions per start (${DEFAULT-VALUE})")
     private int repetitions = 3;
 
-    @Option(names = "--first-minute", description = "Measure only the first minute")
-    private boolean onlyFirstMinute;
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "PART",
+            description = "Measure only these parts: ${COMPLETION-CANDIDATES}")
+    private Set<Part> parts = EnumSet.allOf(Part.class);
 
     @Option(
             names = "--baseline",
@@ -59,7 +68,7 @@ final class Starts implements Callable<Integer> {
     @Option(
             names = "--python",
             paramLabel = "PROGRAM",
-            description = "A Python with pytest and boto3 (${DEFAULT-VALUE})")
+            description = "A Python with pytest, boto3 and moto[server] (${DEFAULT-VALUE})")
     private String python = "python3";
 
     @Option(
@@ -82,6 +91,17 @@ final class Starts implements Callable<Integer> {
     private boolean hasDocker;
     private volatile Deployment running;
 
+    private enum Part {
+        FIRST_MINUTE,
+        SDK_TESTS,
+        STARTS;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
     @FunctionalInterface
     private interface Start {
         void run(Deployment deployment) throws Exception;
@@ -92,12 +112,19 @@ final class Starts implements Callable<Integer> {
         work = out.resolve("starts").toAbsolutePath();
         FileSystemUtils.deleteRecursively(work);
         Files.writeString(Files.createDirectories(work).resolve("test_one.py"), TEST);
-        if (!onlyFirstMinute && !succeeds(List.of(python, "-c", "import pytest, boto3"))) {
-            throw new IllegalArgumentException(python + " lacks pytest or boto3. Name another with --python");
+        if (!succeeds(List.of(python, "-c", "import pytest, boto3, moto.server"))) {
+            throw new IllegalArgumentException(
+                    python + " lacks pytest, boto3 or moto[server]. Name another with --python");
         }
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopServers));
-        String markdown = "# Starts\n\n" + Benchmark.machine() + "\n\n" + measureFirstMinute();
-        if (!onlyFirstMinute) {
+        String markdown = "# Starts\n\n" + Benchmark.machine() + "\n";
+        if (parts.contains(Part.FIRST_MINUTE)) {
+            markdown += "\n" + measureFirstMinute();
+        }
+        if (parts.contains(Part.SDK_TESTS)) {
+            markdown += "\n" + measureSdkTests();
+        }
+        if (parts.contains(Part.STARTS)) {
             markdown += "\n" + measureStarts();
         }
         Files.writeString(out.resolve("starts.md"), markdown);
@@ -109,11 +136,13 @@ final class Starts implements Callable<Integer> {
     private String measureFirstMinute() throws Exception {
         Map<String, Start> servers = new LinkedHashMap<>();
         servers.put("ElasticMQ", new ElasticMq(Benchmark.PEER, false)::start);
+        servers.put("moto", this::startMoto);
         addServers(servers, "", Path.of("").toAbsolutePath(), work);
         if (imageJava == null) {
             Benchmark.log("The first minute of the image is left out: it needs --image-java");
         } else {
-            servers.put("The image as a throwaway container", entryPoint(work, "-XX:TieredStopAtLevel=1"));
+            servers.put("The image with Java's default inlining", entryPoint(work, "-XX:+TieredCompilation"));
+            servers.put("The image as a throwaway container", entryPoint(work, THROWAWAY));
         }
         if (baseline != null) {
             addServers(servers, " (baseline)", baseline.toAbsolutePath(), work.resolve("baseline"));
@@ -133,20 +162,75 @@ final class Starts implements Callable<Integer> {
         return results.markdown();
     }
 
+    private void startMoto(Deployment deployment) throws Exception {
+        deployment.startServer(
+                port -> List.of(python, "-m", "moto.server", "--host=127.0.0.1", "--port=" + port),
+                SqsApi.request("ListQueues", "{}"));
+    }
+
+    /** Each server keeps running through all rounds, as a kept server does. The first round does not count. */
+    private String measureSdkTests() throws Exception {
+        List<String> lease = prepareLease(JAR, work.resolve("warm-cache"));
+        running = new Deployment(work.resolve("server"));
+        running.lease(lease);
+        new ElasticMq(Benchmark.PEER, false).start(running);
+        startMoto(running);
+        SdkTests results = new SdkTests();
+        for (int round = 0; round <= repetitions; round++) {
+            SdkTests counted = round == 0 ? new SdkTests() : results;
+            runTests(counted, SdkTests.POLYQUEUE, "BENCH_URL=" + running.url(0), "test_boto3.py");
+            runTests(counted, SdkTests.ELASTICMQ, "BENCH_URL=" + running.url(1), "test_boto3.py", "-k", "not topic");
+            runTests(counted, SdkTests.MOTO, "BENCH_URL=" + running.url(2), "test_boto3.py");
+            runTests(
+                    counted,
+                    SdkTests.POLYQUEUE,
+                    "POLYQUEUE_URL=" + running.url(0),
+                    "test_plugin.py",
+                    "-ppytest_polyqueue");
+            runTests(counted, SdkTests.MOTO, "AWS_CONFIG_FILE=/dev/null", "test_moto.py");
+        }
+        stopRunning();
+        return results.markdown();
+    }
+
+    private void runTests(SdkTests results, String server, String variable, String file, String... options)
+            throws Exception {
+        Path report = work.resolve("report.xml");
+        List<String> arguments = new ArrayList<>(List.of(options));
+        arguments.addAll(List.of("--junitxml=" + report, TESTS.resolve(file).toString()));
+        runPytest(variable, arguments);
+        results.add(server, report);
+        Benchmark.log(file + " on " + server);
+    }
+
+    private void runPytest(String variable, List<String> arguments) throws Exception {
+        List<String> variables = List.of(
+                variable,
+                "PYTHONPATH=" + Path.of("clients", "python").toAbsolutePath(),
+                "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1");
+        List<String> command = new ArrayList<>(List.of(python, "-m", "pytest", "-q", "-pno:cacheprovider"));
+        command.addAll(arguments);
+        run(isolated(variables, command));
+    }
+
+    /** Fills a cache, and returns the command with which the clients would start a server from it. */
+    private List<String> prepareLease(Path jar, Path cache) throws Exception {
+        List<String> variables = List.of("XDG_CACHE_HOME=" + cache, "POLYQUEUE_EPHEMERAL=true");
+        List<String> java = List.of(java(JAVA_HOME), "-XX:TieredStopAtLevel=1", "-jar", jar.toString());
+        Benchmark.log("Filling the clients' cache for " + jar);
+        run(isolated(
+                variables, Stream.concat(java.stream(), Stream.of("prepare")).toList()));
+        return isolated(
+                variables, Stream.concat(java.stream(), Stream.of("lease")).toList());
+    }
+
     /** Prepares a checkout's caches in the directory, and adds the ways to start its server. */
     private void addServers(Map<String, Start> servers, String suffix, Path checkout, Path directory) throws Exception {
         Path jar = checkout.resolve("target/polyqueue.jar");
         Path cache = directory.resolve("warm-cache");
-        List<String> variables = List.of("XDG_CACHE_HOME=" + cache, "POLYQUEUE_EPHEMERAL=true");
-        List<String> lease = isolated(
-                variables, List.of(java(JAVA_HOME), "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), "lease"));
-        Benchmark.log("Filling the clients' cache" + suffix);
-        running = new Deployment(work.resolve("server"));
-        running.lease(lease);
-        awaitClassArchive(cache);
-        stopRunning();
-
-        List<String> plain = isolated(variables.subList(0, 1), List.of(java(JAVA_HOME), "-jar", jar.toString()));
+        List<String> lease = prepareLease(jar, cache);
+        List<String> plain =
+                isolated(List.of("XDG_CACHE_HOME=" + cache), List.of(java(JAVA_HOME), "-jar", jar.toString()));
         servers.put(
                 "`java -jar`" + suffix,
                 deployment -> deployment.startServer(port -> server(plain, deployment, port), Polyqueue.READINESS));
@@ -216,7 +300,7 @@ final class Starts implements Callable<Integer> {
                     port -> List.of("docker", "run", "--rm", "--publish", "127.0.0.1:" + port + ":9324", IMAGE);
             measureServer(
                     "The image, until healthy", deployment -> deployment.startServer(command, Polyqueue.READINESS));
-        } else if (imageJava != null) {
+        } else if (Files.exists(work.resolve("image"))) { // the first minute has prepared it
             measureServer(
                     "The image's entry point and files without a container, on its Java, until healthy",
                     entryPoint(work));
@@ -249,12 +333,8 @@ final class Starts implements Callable<Integer> {
     }
 
     private void measureTest(String name) throws Exception {
-        List<String> variables = List.of(
-                "POLYQUEUE_JAR=" + JAR,
-                "PYTHONPATH=" + Path.of("clients", "python").toAbsolutePath(),
-                "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1");
         long begin = System.nanoTime();
-        run(isolated(variables, List.of(python, "-m", "pytest", "-q", "-p", "pytest_polyqueue", "test_one.py")));
+        runPytest("POLYQUEUE_JAR=" + JAR, List.of("-ppytest_polyqueue", "test_one.py"));
         record(name, begin);
     }
 
@@ -319,9 +399,12 @@ final class Starts implements Callable<Integer> {
     }
 
     private static List<String> server(List<String> program, Deployment deployment, int port) {
-        List<String> settings = List.of(
-                "--server.address=127.0.0.1", "--polyqueue.port=" + port, "--polyqueue.data-dir=" + deployment.data());
-        return Stream.concat(program.stream(), settings.stream()).toList();
+        List<String> command = new ArrayList<>(program);
+        command.addAll(List.of("--server.address=127.0.0.1", "--polyqueue.port=" + port));
+        if (!program.contains(THROWAWAY)) {
+            command.add("--polyqueue.data-dir=" + deployment.data());
+        }
+        return command;
     }
 
     private List<String> onImageJava(Path cache, List<String> command) {

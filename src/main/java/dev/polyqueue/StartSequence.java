@@ -13,6 +13,7 @@ import dev.polyqueue.api.oci.provisioning.OciSection;
 import dev.polyqueue.platform.EphemeralServer;
 import dev.polyqueue.platform.LifecycleLog;
 import dev.polyqueue.platform.StartChecks;
+import dev.polyqueue.platform.TemporaryStorage;
 import dev.polyqueue.platform.database.DatabaseInitializer;
 import dev.polyqueue.platform.settings.ForeignVariables;
 import dev.polyqueue.platform.settings.SettingAliases;
@@ -65,6 +66,7 @@ final class StartSequence implements ApplicationListener<ApplicationPreparedEven
         }
         GenericApplicationContext context = (GenericApplicationContext) event.getApplicationContext();
         new SettingAliases().initialize(context);
+        new TemporaryStorage().initialize(context);
         new EphemeralServer().initialize(context);
         Map<String, Value> elasticMq = ElasticMqConfiguration.apply(context);
         new LoopbackDefault().initialize(context);

@@ -35,6 +35,13 @@ class PolyqueueContainerIT {
         try (PolyqueueContainer polyqueue = new PolyqueueContainer()) {
             polyqueue.start();
             FirstMessages.exchange(polyqueue.sqsEndpoint(), polyqueue.ociEndpoint(), polyqueue.mnsEndpoint());
+            assertThat(polyqueue.getLogs()).contains("Nothing is kept").doesNotContain("WARN");
+            assertThat(polyqueue
+                            .execInContainer("find", "/var/lib/polyqueue/data", "-mindepth", "1")
+                            .getStdout())
+                    .isEmpty();
+            assertThat(polyqueue.execInContainer("cat", "/proc/1/maps").getStdout())
+                    .contains("libamazonCorretto");
         }
     }
 
@@ -112,8 +119,11 @@ class PolyqueueContainerIT {
     @Test
     void theContainerAppliesEnvironmentVariablesAndStopsWhenClosed() {
         URI endpoint;
-        try (PolyqueueContainer polyqueue = new PolyqueueContainer().withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")) {
+        try (PolyqueueContainer polyqueue = new PolyqueueContainer()
+                .withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")
+                .withEnv("POLYQUEUE_THROWAWAY", "false")) {
             polyqueue.start();
+            assertThat(polyqueue.getLogs()).contains("data in /var/lib/polyqueue/data");
             endpoint = polyqueue.sqsEndpoint();
             assertThat(created(endpoint)).contains("/123456789012/settings");
         }

@@ -3,12 +3,24 @@ package dev.polyqueue.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.Mount;
+import com.github.dockerjava.api.model.VolumesFrom;
 import dev.polyqueue.testcontainers.PolyqueueContainer;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.test.util.ReflectionTestUtils;
+import org.testcontainers.shaded.com.github.dockerjava.core.command.CreateContainerCmdImpl;
 
 /** Needs no Docker, and starts no container. */
 class PolyqueueContainerTest {
+
+    private static final String THROWAWAY = "POLYQUEUE_THROWAWAY=true";
 
     @Test
     void aContainerIsNotLenient() {
@@ -16,25 +28,42 @@ class PolyqueueContainerTest {
     }
 
     @Test
-    void aContainerGetsTheQuickCompilerInAdditionToTheUsersOptions() {
-        assertThat(commandAtStart(new PolyqueueContainer())).containsExactly("-XX:TieredStopAtLevel=1");
+    void aContainerKeepsNoData() {
+        PolyqueueContainer container = new PolyqueueContainer();
 
-        PolyqueueContainer container =
-                new PolyqueueContainer().withEnv("JAVA_OPTS", "-Xmx1g").withCommand("-Da=b");
-        assertThat(commandAtStart(container)).containsExactly("-XX:TieredStopAtLevel=1", "-Da=b");
-        assertThat(commandAtStart(container)).as("after a restart").hasSize(2);
-        assertThat(container.getEnvMap()).containsEntry("JAVA_OPTS", "-Xmx1g");
+        assertThat(variablesAtStart(container, created -> created.withEnv("POLYQUEUE_DATABASE_URL=")))
+                .containsExactly("POLYQUEUE_DATABASE_URL=", THROWAWAY);
+        assertThat(variablesAtStart(container, created -> {}))
+                .as("after a restart")
+                .containsExactly(THROWAWAY);
     }
 
-    @Test
-    void theUsersChoiceOfCompilersWins() {
-        assertThat(commandAtStart(new PolyqueueContainer().withEnv("JAVA_OPTS", "-XX:TieredStopAtLevel=4")))
-                .isEmpty();
+    static Stream<Consumer<CreateContainerCmd>> storage() {
+        return Stream.of(
+                created -> created.withEnv("POLYQUEUE_THROWAWAY=false"),
+                created -> created.withEnv("POLYQUEUE_DATA_DIR=/data"),
+                created -> created.withEnv("POLYQUEUE_DATABASE_URL=postgres://db/queues"),
+                created -> created.withEnv("SPRING_DATASOURCE_URL=jdbc:postgresql://db/queues"),
+                created -> created.withEnv("JAVA_OPTS=-Xmx1g -Dpolyqueue.data-dir=/data"),
+                created -> created.withCmd("--polyqueue.database.url=postgres://db/queues"),
+                created -> created.getHostConfig().withBinds(Bind.parse("queues:/var/lib/polyqueue")),
+                created -> created.getHostConfig().withVolumesFrom(new VolumesFrom("earlier")),
+                created ->
+                        created.getHostConfig().withMounts(List.of(new Mount().withTarget("/var/lib/polyqueue/data"))));
     }
 
-    private static String[] commandAtStart(PolyqueueContainer container) {
+    @ParameterizedTest
+    @MethodSource("storage")
+    void aContainerKeepsItsDataIfItIsToldToOrHasAPlaceForIt(Consumer<CreateContainerCmd> storage) {
+        assertThat(variablesAtStart(new PolyqueueContainer(), storage)).doesNotContain(THROWAWAY);
+    }
+
+    private static List<String> variablesAtStart(PolyqueueContainer container, Consumer<CreateContainerCmd> modifier) {
         ReflectionTestUtils.invokeMethod(container, "configure");
-        return container.getCommandParts();
+        CreateContainerCmd created = new CreateContainerCmdImpl(command -> null, null, "polyqueue").withEnv(List.of());
+        modifier.accept(created);
+        container.getCreateContainerCmdModifiers().forEach(each -> each.modify(created));
+        return List.of(created.getEnv());
     }
 
     @Test

@@ -41,8 +41,12 @@ public final class DatabaseInitializer implements ApplicationContextInitializer<
                     .bind("spring.flyway", Bindable.mapOf(String.class, String.class))
                     .isBound();
             Path directory = settings.dataDirectory();
-            return settings.ephemeral() && !customFlyway
-                    ? new EmbeddedDatabase(() -> EmbeddedPostgres.startDisposable(directory, new MigratedSchema()))
+            if (settings.ephemeral() && !customFlyway) {
+                return new EmbeddedDatabase(() -> EmbeddedPostgres.startDisposable(directory, new MigratedSchema()));
+            }
+            // A throwaway container has no cache, so making a template would only delay it
+            return settings.ephemeral() || settings.throwaway()
+                    ? new EmbeddedDatabase(() -> EmbeddedPostgres.startDisposable(directory))
                     : new EmbeddedDatabase(() -> EmbeddedPostgres.start(directory));
         }
         Map<String, String> properties = Binder.get(environment)

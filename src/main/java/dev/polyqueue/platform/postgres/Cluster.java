@@ -24,8 +24,10 @@ import org.springframework.util.FileSystemUtils;
  * The files of the bundled PostgreSQL: the directory {@code data}, and next to it the {@code password} of its only user
  * and the server's {@code log}. Each major version has its own directory, since a newer server cannot read an older
  * one's files.
+ *
+ * @param durable whether writes are flushed to disk
  */
-record Cluster(Path home) {
+record Cluster(Path home, boolean durable) {
 
     static final String USER = "polyqueue";
     static final String DATABASE = "polyqueue";
@@ -53,11 +55,11 @@ record Cluster(Path home) {
      * Opens the files in the directory. On the first start, they are created in a sibling directory that is then
      * renamed, so that an interruption leaves nothing incomplete.
      */
-    static Cluster openOrCreate(Path home, Programs programs, Creator creator) {
+    static Cluster openOrCreate(Path home, boolean durable, Programs programs, Creator creator) {
         try {
             if (!Files.isDirectory(home)) {
                 Path incomplete = home.resolveSibling(home.getFileName() + ".new");
-                creator.create(new Cluster(incomplete), programs);
+                creator.create(new Cluster(incomplete, durable), programs);
                 Files.move(incomplete, home);
             }
             if (!Files.exists(home.resolve("data/PG_VERSION"))) {
@@ -72,7 +74,7 @@ record Cluster(Path home) {
         } catch (IOException e) {
             throw EmbeddedPostgresException.unusable(Objects.requireNonNullElse(home.getParent(), home), home, e);
         }
-        return new Cluster(home);
+        return new Cluster(home, durable);
     }
 
     /**
@@ -121,12 +123,8 @@ record Cluster(Path home) {
         }
     }
 
-    /**
-     * Runs {@code initdb} with a new password.
-     *
-     * @param durable whether to flush the files to disk
-     */
-    void initialize(Programs programs, boolean durable) throws IOException {
+    /** Runs {@code initdb} with a new password. */
+    void initialize(Programs programs) throws IOException {
         clear();
         Files.writeString(passwordFile(), newPassword(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
         Directories.makePrivate(home);

@@ -41,7 +41,7 @@ final class ClusterTemplate {
      */
     void create(Cluster cluster, Programs programs) throws IOException {
         if (!copyTo(cluster)) {
-            cluster.initialize(programs, false);
+            cluster.initialize(programs);
             cache.findOrCreate(name, entry -> save(cluster, programs, entry));
         }
     }

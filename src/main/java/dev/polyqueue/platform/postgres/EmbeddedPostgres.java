@@ -35,12 +35,20 @@ public final class EmbeddedPostgres implements AutoCloseable {
      * @throws EmbeddedPostgresException if the server cannot be started, with a message for the user
      */
     public static EmbeddedPostgres start(Path directory) {
-        return start(directory, UserCache::open, (cluster, programs) -> cluster.initialize(programs, true));
+        return start(directory, true, UserCache::open, Cluster::initialize);
     }
 
     /**
-     * Like {@link #start(Path)}, but quicker, and only for data that is thrown away: the database is copied from a
-     * template in the user's cache.
+     * Like {@link #start(Path)}, but nothing is flushed to disk. The directory must be new, and must never be used
+     * again, because a power failure can corrupt it.
+     */
+    public static EmbeddedPostgres startDisposable(Path directory) {
+        return start(directory, false, UserCache::open, Cluster::initialize);
+    }
+
+    /**
+     * Like {@link #startDisposable(Path)}, but copies the database from a template in the user's cache. The cache's
+     * checksums detect a template that a power failure has damaged.
      *
      * @param schema the template's tables. This is only an optimization: without a usable cache, the database starts
      *     empty
@@ -48,17 +56,18 @@ public final class EmbeddedPostgres implements AutoCloseable {
     public static EmbeddedPostgres startDisposable(Path directory, InitialSchema schema) {
         return UserCache.open()
                 .map(cache -> startDisposable(directory, schema, cache))
-                .orElseGet(() -> start(directory));
+                .orElseGet(() -> startDisposable(directory));
     }
 
     static EmbeddedPostgres startDisposable(Path directory, InitialSchema schema, UserCache cache) {
         ClusterTemplate template = new ClusterTemplate(schema, cache);
-        return start(directory, () -> Optional.of(cache), template::create).setUp(Cluster::changePassword);
+        return start(directory, false, () -> Optional.of(cache), template::create)
+                .setUp(Cluster::changePassword);
     }
 
     /** @param cache opened only if the programs are missing */
     private static EmbeddedPostgres start(
-            Path directory, Supplier<Optional<UserCache>> cache, Cluster.Creator creator) {
+            Path directory, boolean durable, Supplier<Optional<UserCache>> cache, Cluster.Creator creator) {
         Path home = directory.toAbsolutePath().normalize();
         DirectoryLock lock = DirectoryLock.acquire(home);
         try {
@@ -69,7 +78,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 mode.changeOwner(lock.file()); // so that this user can lock it even after a start by root
             }
             Programs programs = programs(home.resolve("bin"), mode, cache);
-            Cluster cluster = Cluster.openOrCreate(data, programs, creator);
+            Cluster cluster = Cluster.openOrCreate(data, durable, programs, creator);
             ServerThread server = new ServerThread(programs, cluster);
             server.startAndWait();
             return new EmbeddedPostgres(lock, cluster, server).setUp(Cluster::createDatabase);

@@ -51,7 +51,7 @@ final class PostgresProcess {
         } catch (IOException e) {
             throw EmbeddedPostgresException.of("Cannot start PostgreSQL", e);
         }
-        List<String> options = ServerOptions.of(Disk.of(cluster.data()), port);
+        List<String> options = ServerOptions.of(Disk.of(cluster.data()), port, cluster.durable());
         List<String> arguments = new ArrayList<>(List.of("-D", cluster.data().toString()));
         if (THROUGH_PG_CTL) {
             arguments.addAll(List.of("--silent", "--timeout=" + MAX_RECOVERY.toSeconds()));

@@ -13,9 +13,9 @@ final class ServerOptions {
     private ServerOptions() {}
 
     /** No option has a space or a quote, because on Windows they pass through a shell. */
-    static List<String> of(Disk disk, int port) {
+    static List<String> of(Disk disk, int port, boolean durable) {
         List<String> options = new ArrayList<>();
-        for (String setting : settings(disk, port)) {
+        for (String setting : settings(disk, port, durable)) {
             options.addAll(List.of("-c", setting));
         }
         if (System.getProperty("os.name").equals("Linux")) {
@@ -25,7 +25,7 @@ final class ServerOptions {
         return options;
     }
 
-    private static List<String> settings(Disk disk, int port) {
+    private static List<String> settings(Disk disk, int port, boolean durable) {
         return List.of(
                 // reachable from this machine only
                 "listen_addresses=127.0.0.1",
@@ -33,10 +33,10 @@ final class ServerOptions {
                 "unix_socket_directories=",
                 "max_connections=150",
                 "max_logical_replication_workers=0",
-                // durability: never change these
-                "fsync=on",
+                // without the first two, commits still survive a crash of PostgreSQL, but not one of the machine
+                "fsync=" + (durable ? "on" : "off"),
+                "full_page_writes=" + (durable ? "on" : "off"),
                 "synchronous_commit=on",
-                "full_page_writes=on",
                 // infrequent checkpoints write fewer full-page images, and recycling saves creating WAL segments
                 "wal_recycle=on",
                 "wal_buffers=16MB",

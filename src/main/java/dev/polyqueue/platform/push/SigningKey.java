@@ -8,7 +8,6 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
@@ -26,10 +25,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** Signs pushed messages with a key that is shared by all servers on a database and survives restarts. */
 public final class SigningKey {
 
-    private static final int KEY_BITS = 2_048; // as in SNS; MNS uses 512
-
     /** The name includes the key size, so that a shorter key stored by an earlier version is not used. */
-    private static final String SECRET = "push-key-" + KEY_BITS;
+    private static final String SECRET = "push-key-" + Rsa.KEY_BITS;
 
     private static final String ALIAS = "push";
     private static final char[] NO_PASSWORD = {};
@@ -41,7 +38,7 @@ public final class SigningKey {
     private final SigningCertificate certificate;
 
     private SigningKey(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
-        this.key = key;
+        this.key = Rsa.translate(key);
         this.certificate = new SigningCertificate("-----BEGIN CERTIFICATE-----\n"
                 + PEM_ENCODER.encodeToString(certificate.getEncoded()) + "\n-----END CERTIFICATE-----\n");
     }
@@ -69,7 +66,7 @@ public final class SigningKey {
      */
     public String sign(String algorithm, String text) {
         try {
-            Signature signature = Signature.getInstance(algorithm);
+            Signature signature = Rsa.signature(algorithm);
             signature.initSign(key);
             signature.update(text.getBytes(StandardCharsets.UTF_8));
             return Base64.getEncoder().encodeToString(signature.sign());
@@ -80,9 +77,7 @@ public final class SigningKey {
 
     private static byte[] generate() {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(KEY_BITS);
-            KeyPair pair = generator.generateKeyPair();
+            KeyPair pair = Rsa.generateKeyPair();
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, NO_PASSWORD);
             store.setKeyEntry(ALIAS, pair.getPrivate(), NO_PASSWORD, new Certificate[] {certify(pair)});

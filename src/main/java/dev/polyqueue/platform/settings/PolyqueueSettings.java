@@ -26,9 +26,12 @@ import org.springframework.util.unit.DataSize;
  * @param additionalPorts extra ports that behave like the main port and share its limits. The container image sets this
  *     to {@code 4566,4576,9325}, the ports used by LocalStack and ElasticMQ's web UI
  * @param dataDir the directory for the bundled PostgreSQL and its data
- * @param ephemeral whether the server is for a single test run. An ephemeral server uses a free loopback port and a
- *     temporary directory, and prints {@code POLYQUEUE_URL=<url>} when it is ready. When its standard input is closed,
- *     it deletes its data and exits
+ * @param throwaway whether the server keeps no data. It starts empty in a temporary directory, and the bundled
+ *     PostgreSQL does not wait for the disk. In the container image, Java also uses only its quick compiler. Cannot be
+ *     combined with a data directory or an external database
+ * @param ephemeral whether the server is for a single test run. An ephemeral server keeps no data either. It uses a
+ *     free loopback port, prints {@code POLYQUEUE_URL=<url>} when it is ready, and exits when its standard input is
+ *     closed
  * @param database the external database, if any
  * @param allowedHosts extra host names that clients can use to reach the server, such as {@code queues.example},
  *     {@code *.example.com} for all subdomains, or {@code *} for any name. With keys or logins, only browser requests
@@ -61,6 +64,7 @@ public record PolyqueueSettings(
 
         @DefaultValue List<Integer> additionalPorts,
         @DefaultValue("polyqueue-data") String dataDir,
+        @DefaultValue("false") boolean throwaway,
         @DefaultValue("false") boolean ephemeral,
         @DefaultValue List<String> allowedHosts,
         @DefaultValue("false") boolean forwardedHeaders,

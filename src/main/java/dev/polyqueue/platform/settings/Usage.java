@@ -29,8 +29,9 @@ public final class Usage {
               --polyqueue.data-dir=polyqueue-data   The directory for the bundled PostgreSQL and its data
               --polyqueue.database.url=<url>        Use your own PostgreSQL instead of the bundled one, such as
                                                     postgres://user:password@host:5432/name
-              --polyqueue.ephemeral=true            Keep no data, pick a free port, print POLYQUEUE_URL=<url>, and exit
-                                                    when standard input is closed
+              --polyqueue.throwaway=true            Start empty, keep no data, and do not wait for the disk
+              --polyqueue.ephemeral=true            The same, but also pick a free port, print POLYQUEUE_URL=<url>, and
+                                                    exit when standard input is closed
               --polyqueue.queues=<file>             Create the queues and topics declared in a YAML file
               --polyqueue.keys-file=<file>          Require the keys and logins listed in a YAML file. Without keys,
                                                     anyone who can connect has full access

@@ -1,14 +1,17 @@
 package dev.polyqueue.testcontainers;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Mount;
 import dev.polyqueue.junit.Polyqueue;
 import dev.polyqueue.testcontainers.ReadinessWaitStrategy.ExitedException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.ContainerLaunchException;
@@ -33,11 +36,11 @@ import org.testcontainers.utility.MountableFile;
  * tools, which are on unless you turn them off. For checks, faults and the clock, pass an endpoint to
  * {@link Polyqueue#defaultAccount} or {@link Polyqueue#createAccount(URI)}.
  *
- * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")}. All data is
- * lost when the container is stopped.
+ * <p>Settings are environment variables, such as {@code withEnv("POLYQUEUE_AWS_ACCOUNT", "123456789012")}.
  *
- * <p>The server uses only Java's quick compiler, which suits short test runs. For a load test, add
- * {@code withEnv("JAVA_OPTS", "-XX:TieredStopAtLevel=4")}.
+ * <p>The server keeps no data, and is tuned for short test runs, unless you give it a database, a data directory or a
+ * volume. To keep the data across a restart of the container, or for a load test, add
+ * {@code withEnv("POLYQUEUE_THROWAWAY", "false")}.
  */
 public final class PolyqueueContainer extends GenericContainer<PolyqueueContainer> {
 
@@ -45,7 +48,11 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
     private static final int PORT = 9324;
     private static final Duration MAX_START = Duration.ofMinutes(3);
     private static final String QUEUES = "POLYQUEUE_QUEUES";
-    private static final String COMPILER_OPTION = "-XX:TieredStopAtLevel=";
+    private static final String VOLUME = "/var/lib/polyqueue";
+
+    /** The settings that decide where the data goes, in any of the forms that Spring Boot accepts. */
+    private static final Pattern STORAGE_SETTING = Pattern.compile(
+            "(?i)(polyqueue[._](throwaway|data[._-]?dir|database[._]url)|spring[._]datasource[._]url)=\\S");
 
     /** A directory can be read only with the right to execute it. */
     private static final int READABLE_BY_ALL = 0755;
@@ -95,14 +102,31 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
         }
     }
 
-    /** Adds the quick compiler just before the start, so that the user's command and variables cannot displace it. */
+    /** Decides last, because a user's own modifier is the usual way to mount a volume. */
     @Override
     protected void configure() {
-        List<String> command = new ArrayList<>(List.of(getCommandParts()));
-        if (Stream.concat(command.stream(), getEnv().stream()).noneMatch(text -> text.contains(COMPILER_OPTION))) {
-            command.add(0, COMPILER_OPTION + 1);
-            setCommand(command.toArray(String[]::new));
+        withCreateContainerCmdModifier(PolyqueueContainer::throwAwayUnlessStored);
+    }
+
+    private static void throwAwayUnlessStored(CreateContainerCmd container) {
+        boolean hasSetting =
+                Stream.concat(all(container.getEnv()), all(container.getCmd())).anyMatch(STORAGE_SETTING.asPredicate());
+        if (!hasSetting && !hasVolume(container.getHostConfig())) {
+            container.withEnv(Stream.concat(all(container.getEnv()), Stream.of("POLYQUEUE_THROWAWAY=true"))
+                    .toList());
         }
+    }
+
+    private static boolean hasVolume(HostConfig host) {
+        Stream<String> targets = Stream.concat(
+                all(host.getBinds()).map(bind -> bind.getVolume().getPath()),
+                Stream.ofNullable(host.getMounts()).flatMap(List::stream).map(Mount::getTarget));
+        return targets.anyMatch(target -> target.startsWith(VOLUME))
+                || all(host.getVolumesFrom()).findAny().isPresent();
+    }
+
+    private static <T> Stream<T> all(T @Nullable [] values) {
+        return Stream.ofNullable(values).flatMap(Stream::of);
     }
 
     /** @throws ContainerLaunchException if the server refuses a setting or a queue file, with its explanation */

@@ -1,8 +1,8 @@
 package dev.polyqueue.admin.testtools.account;
 
+import dev.polyqueue.platform.push.Rsa;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -12,14 +12,11 @@ import java.util.HexFormat;
  */
 record OciSigningKey(String pem, String fingerprint) {
 
-    private static final int BITS = 2048;
     private static final int PEM_LINE_LENGTH = 64;
 
     static OciSigningKey generate() {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(BITS);
-            KeyPair pair = generator.generateKeyPair();
+            KeyPair pair = Rsa.generateKeyPair();
             String base64 = Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'})
                     .encodeToString(pair.getPrivate().getEncoded());
             byte[] digest =
