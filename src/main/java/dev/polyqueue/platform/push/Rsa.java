@@ -56,7 +56,9 @@ public final class Rsa {
     /** Uses reflection, because there is no such library for some platforms. */
     private static @Nullable Provider loadLibrary() {
         try {
-            if (!hasOnlyQuickCompiler()) {
+            boolean hasOnlyQuickCompiler = Integer.parseInt(vmOption("TieredStopAtLevel")) < OPTIMIZING_COMPILER;
+            // Java 17 crashes when it writes a class archive after running the lambdas in this signed jar
+            if (!hasOnlyQuickCompiler || !vmOption("ArchiveClassesAtExit").isEmpty()) {
                 return null;
             }
             Class<?> type = Class.forName(LIBRARY);
@@ -71,8 +73,9 @@ public final class Rsa {
         }
     }
 
-    private static boolean hasOnlyQuickCompiler() {
-        HotSpotDiagnosticMXBean hotSpot = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        return Integer.parseInt(hotSpot.getVMOption("TieredStopAtLevel").getValue()) < OPTIMIZING_COMPILER;
+    private static String vmOption(String name) {
+        return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .getVMOption(name)
+                .getValue();
     }
 }
