@@ -1,5 +1,5 @@
 # Polyqueue with PostgreSQL in a separate container: docker compose up --build
-# To load a queue file: POLYQUEUE_QUEUES=queues.yaml docker compose up --build
+# To load a queue file: POLYQUEUE_QUEUES=./queues.yaml docker compose up --build
 # Change the password before you expose the port. For a single container, see compose.embedded.yml.
 services:
   postgres:

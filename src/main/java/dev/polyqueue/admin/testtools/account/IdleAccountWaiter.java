@@ -14,7 +14,6 @@ import dev.polyqueue.engine.topic.Dispatcher;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -25,8 +24,8 @@ public final class IdleAccountWaiter {
 
     private static final Duration QUIET = Duration.ofMillis(200);
 
-    /** The time between two looks at an account. */
-    public static final Duration POLL = Duration.ofMillis(40);
+    /** The longest time between two looks at an account. */
+    private static final Duration POLL = Duration.ofMillis(40);
 
     private final QueueService queues;
     private final MessageService messages;
@@ -85,11 +84,9 @@ public final class IdleAccountWaiter {
      *
      * @param maxIdle they have stalled when no message has been received or finished for this long
      * @param wait see {@link DatabaseBulkhead#query}
-     * @return looks at the accounts, at most every {@link #POLL}; in between, it reports {@code BUSY}
      */
-    public Supplier<Outcome> watch(Set<String> accounts, Duration maxIdle, Deadline wait) {
-        QuietPeriod period = new QuietPeriod(accounts);
-        return () -> period.look(maxIdle, wait);
+    public Watch watch(Set<String> accounts, Duration maxIdle, Deadline wait) {
+        return new Watch(accounts, maxIdle, wait);
     }
 
     /** Counts the {@link UnfinishedWork}, without overlooking a message that moves meanwhile. */
@@ -113,9 +110,11 @@ public final class IdleAccountWaiter {
     }
 
     /** Tracks how long consecutive checks have found no work. */
-    private final class QuietPeriod {
+    public final class Watch {
 
         private final Set<String> accounts;
+        private final Duration maxIdle;
+        private final Deadline wait;
 
         /** The {@link System#nanoTime} when the quiet period began; null if the last check found work. */
         private @Nullable Long since;
@@ -127,24 +126,34 @@ public final class IdleAccountWaiter {
         /** When the wait began, or when a check last found that a message had been received or finished. */
         private long busyAt = System.nanoTime();
 
-        QuietPeriod(Set<String> accounts) {
+        private Watch(Set<String> accounts, Duration maxIdle, Deadline wait) {
+            this.maxIdle = maxIdle;
+            this.wait = wait;
             this.accounts = accounts;
             this.deliveries = deliveries(accounts);
         }
 
-        Outcome look(Duration maxIdle, Deadline wait) {
+        /** The nanoseconds until the next look is due. */
+        public long untilNextLook() {
+            return nextLook.remainingNanos();
+        }
+
+        /** Looks at the accounts, or reports {@code BUSY} if that is not due yet. */
+        public Outcome look() {
             if (!nextLook.hasPassed() && !wait.hasPassed()) {
                 return Outcome.BUSY;
             }
-            boolean isQuiet = isLongEnough(wait);
-            nextLook = Deadline.after(POLL);
+            boolean isQuiet = isLongEnough();
+            // The last look comes when the quiet period ends, so that a test waits no longer than it must
+            long left = since == null ? Long.MAX_VALUE : since + QUIET.toNanos() - System.nanoTime();
+            nextLook = Deadline.after(Duration.ofNanos(Math.min(POLL.toNanos(), left)));
             if (isQuiet) {
                 return Outcome.QUIET;
             }
             return System.nanoTime() - busyAt >= maxIdle.toNanos() ? Outcome.STALLED : Outcome.BUSY;
         }
 
-        private boolean isLongEnough(Deadline wait) {
+        private boolean isLongEnough() {
             long startedAt = System.nanoTime();
             long inProgress = countInProgress(accounts);
             long work = unfinished.count(accounts, wait);

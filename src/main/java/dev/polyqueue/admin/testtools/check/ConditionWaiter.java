@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.springframework.stereotype.Component;
 
 /** Waits for conditions on the calling thread, which is the request's own. */
@@ -49,16 +50,16 @@ final class ConditionWaiter implements ServerState {
      * @return whether the condition was met
      */
     boolean until(Set<String> accounts, Duration wait, BooleanSupplier condition) {
-        return until(accounts, Deadline.after(wait), POLL, condition);
+        return until(accounts, Deadline.after(wait), POLL::toNanos, condition);
     }
 
     /** Like {@link #until}, for a condition that queries the database and is therefore polled less often. */
     boolean untilQueried(Set<String> accounts, Deadline deadline, BooleanSupplier condition) {
-        return until(accounts, deadline, DATABASE_POLL, condition);
+        return until(accounts, deadline, DATABASE_POLL::toNanos, condition);
     }
 
-    /** Like {@link #until(Set, Duration, BooleanSupplier)}, at another interval. */
-    boolean until(Set<String> accounts, Deadline deadline, Duration interval, BooleanSupplier condition) {
+    /** Like {@link #until(Set, Duration, BooleanSupplier)}, with pauses of the given nanoseconds. */
+    boolean until(Set<String> accounts, Deadline deadline, LongSupplier pause, BooleanSupplier condition) {
         if (!slots.tryAcquire()) {
             throw InvalidRequestException.refused(
                     429,
@@ -76,7 +77,7 @@ final class ConditionWaiter implements ServerState {
                     wait.failIfAborted();
                     return met;
                 }
-                wait.pause(Math.min(deadline.remainingNanos(), interval.toNanos()));
+                wait.pause(Math.min(deadline.remainingNanos(), pause.getAsLong()));
             }
         } finally {
             stopListening.run();

@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -78,10 +77,10 @@ final class CountedWait {
      */
     Outcome settle(Set<String> accounts, Duration settle, Duration atMost, BooleanSupplier isDecided) {
         Deadline deadline = Deadline.after(atMost);
-        Supplier<Outcome> watch = idleWaiter.watch(accounts, settle, deadline);
+        IdleAccountWaiter.Watch watch = idleWaiter.watch(accounts, settle, deadline);
         AtomicReference<Outcome> latest = new AtomicReference<>(Outcome.BUSY);
-        waiter.until(accounts, deadline, IdleAccountWaiter.POLL, () -> {
-            latest.set(isDecided.getAsBoolean() ? Outcome.QUIET : watch.get());
+        waiter.until(accounts, deadline, watch::untilNextLook, () -> {
+            latest.set(isDecided.getAsBoolean() ? Outcome.QUIET : watch.look());
             return latest.get() != Outcome.BUSY;
         });
         return Objects.requireNonNull(latest.get());
