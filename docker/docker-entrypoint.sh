@@ -73,14 +73,12 @@ for argument; do
   esac
 done
 
-# The last word on the setting counts, as it does for the server
+# A throwaway server gets the quick compiler. The last word on the setting counts, as it does for the server
 throwaway=${POLYQUEUE_THROWAWAY:-}
 for option in "${options[@]}" "${settings[@]}"; do
   [[ ! $option =~ ^(-D|--)polyqueue\.throwaway=(.*) ]] || throwaway=${BASH_REMATCH[2]}
 done
 if [[ ${throwaway,,} =~ ^(true|on|yes|1)$ ]]; then
-  # The server refuses a data directory of the user's own
-  [[ ${POLYQUEUE_DATA_DIR:-} != /var/lib/polyqueue/data ]] || unset POLYQUEUE_DATA_DIR
   compiler=(-XX:TieredStopAtLevel=1)
 else
   # Less inlining lets the optimizing compiler finish sooner; see bench/results.md
@@ -94,7 +92,7 @@ given="${options[*]} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
 [[ " ${options[*]} " =~ \ -XX:\+Use(G1|Parallel|Z|Shenandoah)GC\  ]] || options=(-XX:+UseSerialGC "${options[@]}")
 
 # UseCompressedOops is explicit because Java turns it off for very large heaps, such as half the memory of a large
-# machine, and the AOT cache would then be unusable
+# machine, and the AOT cache would then be unusable. A throwaway server ignores image.data-dir, and refuses any other
 exec java "-XX:AOTCache=$home/polyqueue.aot" '-Xlog:aot*=off' '-Xlog:cds*=off' \
-  -XX:MaxRAMPercentage=50 -XX:+UseCompressedOops -XX:+ExitOnOutOfMemoryError \
+  -XX:MaxRAMPercentage=50 -XX:+UseCompressedOops -XX:+ExitOnOutOfMemoryError -Dimage.data-dir=/var/lib/polyqueue/data \
   "${options[@]}" -jar "$home/polyqueue.jar" "${settings[@]}"

@@ -129,17 +129,21 @@ def keeping_keys_under_moto() -> Iterator[None]:
 
 @contextlib.contextmanager
 def sharing_botocore_models() -> Iterator[None]:
-    """Lets each test's new session use the API descriptions that earlier ones have read. They hold no credentials."""
+    """Lets each new default session use the API descriptions that earlier ones have read. They hold no credentials."""
     with pytest.MonkeyPatch.context() as patch:
-        if session := sys.modules.get("botocore.session"):
-            patch.setattr(session, "create_loader", _shared_loader, raising=False)
+        if original := getattr(sys.modules.get("boto3"), "setup_default_session", None):
+            patch.setattr(
+                sys.modules["boto3"], "setup_default_session", lambda **own: original(**(own or _with_shared_loader()))
+            )
         yield
 
 
-def _shared_loader(data_path: str | None = None) -> Any:
-    loader = _loader(data_path)
+def _with_shared_loader() -> dict[str, Any]:
+    session = sys.modules["botocore.session"].get_session()
+    loader = _loader(session.get_config_variable("data_path"))
     loader.search_paths[:] = dict.fromkeys(loader.search_paths)  # boto3 appends its own path for each session
-    return loader
+    session.register_component("data_loader", loader)
+    return {"botocore_session": session}
 
 
 @functools.cache

@@ -18,17 +18,30 @@ public final class TemporaryDirectory {
      * @return an absolute path
      */
     public static Path create(String prefix) throws IOException {
-        Path directory = Files.createTempDirectory(prefix);
-        if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            return directory.toAbsolutePath();
+        Path directory = createForData(prefix);
+        Optional<UserCache> cache =
+                !isPosix(directory) || allowsPrograms(directory) ? Optional.empty() : UserCache.open();
+        if (cache.isEmpty()) {
+            return directory;
         }
-        Optional<UserCache> cache = allowsPrograms(directory) ? Optional.empty() : UserCache.open();
-        if (cache.isPresent()) {
-            Files.delete(directory);
-            directory = Files.createTempDirectory(cache.get().directory(), prefix);
+        Files.delete(directory);
+        return openToOthers(Files.createTempDirectory(cache.get().directory(), prefix));
+    }
+
+    /** Like {@link #create}, but always in {@code java.io.tmpdir}, because no program will run from it. */
+    public static Path createForData(String prefix) throws IOException {
+        return openToOthers(Files.createTempDirectory(prefix));
+    }
+
+    private static Path openToOthers(Path directory) throws IOException {
+        if (isPosix(directory)) {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        return Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"))
-                .toAbsolutePath();
+        return directory.toAbsolutePath();
+    }
+
+    private static boolean isPosix(Path directory) {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     private static boolean allowsPrograms(Path directory) throws IOException {

@@ -27,6 +27,9 @@ public final class TemporaryStorage implements ApplicationContextInitializer<Con
     private static final String DATA_DIR = "polyqueue.data-dir";
     private static final String DATABASE_URL = "polyqueue.database.url";
 
+    /** The container image's entry point names its default data directory in this system property. */
+    private static final String IMAGE_DATA_DIR = "image.data-dir";
+
     /**
      * @throws InvalidSettingException if a data directory or a database is also set, or no temporary directory can be
      *     created
@@ -42,7 +45,10 @@ public final class TemporaryStorage implements ApplicationContextInitializer<Con
         if (setting == null) {
             return;
         }
-        if (binder.bind(DATA_DIR, String.class).isBound()) {
+        String ofImage = environment.getProperty(IMAGE_DATA_DIR);
+        if (binder.bind(DATA_DIR, String.class)
+                .map(given -> !given.equals(ofImage))
+                .orElse(false)) {
             throw new InvalidSettingException(DATA_DIR + " cannot be set with " + setting + ", which keeps no data");
         }
         if (!binder.bind(DATABASE_URL, String.class).orElse("").isBlank()) {
@@ -51,19 +57,22 @@ public final class TemporaryStorage implements ApplicationContextInitializer<Con
                     + ", because the server would leave its tables behind in that database");
         }
         String launcherDirectory = System.getProperty(ControlServer.DIRECTORY_PROPERTY);
-        Path directory = launcherDirectory == null ? createTemporaryDirectory(setting) : Path.of(launcherDirectory);
+        Path directory = launcherDirectory == null
+                ? createTemporaryDirectory(setting, ofImage != null)
+                : Path.of(launcherDirectory);
         SpringApplication.getShutdownHandlers().add(() -> delete(directory)); // runs after PostgreSQL has stopped
         environment
                 .getPropertySources()
-                .addLast(new MapPropertySource("temporary storage", Map.of(DATA_DIR, directory.toString())));
+                .addFirst(new MapPropertySource("temporary storage", Map.of(DATA_DIR, directory.toString())));
         log.info(
                 "Nothing is kept, because {} is set: this server starts empty, and does not wait for the disk",
                 setting);
     }
 
-    private static Path createTemporaryDirectory(String setting) {
+    private static Path createTemporaryDirectory(String setting, boolean isImage) {
         try {
-            return TemporaryDirectory.create("polyqueue-");
+            // The image has PostgreSQL's programs already, and the user's cache would be in its volume
+            return isImage ? TemporaryDirectory.createForData("polyqueue-") : TemporaryDirectory.create("polyqueue-");
         } catch (IOException e) {
             throw new InvalidSettingException(
                     setting + " needs a temporary directory, but cannot create " + e.getMessage(), e);

@@ -179,35 +179,28 @@ class EntryPointIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            A=b                                                     |                                  | image's | Inline
-            POLYQUEUE_THROWAWAY=false                               |                                  | image's | Inline
-            POLYQUEUE_THROWAWAY=true                                | --polyqueue.throwaway=false      | image's | Inline
-            A=b                                                     | -XX:MaxInlineLevel=15            | image's | Level=15
-            POLYQUEUE_THROWAWAY=True                                |                                  | none    | Level=1
-            A=b                                                     | --polyqueue.throwaway=on         | none    | Level=1
-            JAVA_OPTS=-Dpolyqueue.throwaway=true                    |                                  | none    | Level=1
-            POLYQUEUE_THROWAWAY=true POLYQUEUE_DATA_DIR=/own        |                                  | /own    | Level=1
-            POLYQUEUE_THROWAWAY=true                                | -XX:TieredStopAtLevel=4          | none    | Level=4
-            POLYQUEUE_THROWAWAY=true JAVA_TOOL_OPTIONS=-XX:-TieredCompilation |                        | none    |
+            A=b                                                               |                             | Inline
+            POLYQUEUE_THROWAWAY=false                                         |                             | Inline
+            POLYQUEUE_THROWAWAY=true                                          | --polyqueue.throwaway=false | Inline
+            A=b                                                               | -XX:MaxInlineLevel=15       | Level=15
+            POLYQUEUE_THROWAWAY=True                                          |                             | Level=1
+            A=b                                                               | --polyqueue.throwaway=on    | Level=1
+            JAVA_OPTS=-Dpolyqueue.throwaway=true                              |                             | Level=1
+            POLYQUEUE_THROWAWAY=true                                          | -XX:TieredStopAtLevel=4     | Level=4
+            POLYQUEUE_THROWAWAY=true JAVA_TOOL_OPTIONS=-XX:-TieredCompilation |                             |
             """)
-    void aThrowawayServerIgnoresTheImagesDirectoryAndUsesTheQuickCompiler(
-            String variables, @Nullable String argument, String dataDirectory, @Nullable String compiler)
-            throws Exception {
-        executable("bin/java", """
-                #!/bin/sh
-                echo "${POLYQUEUE_DATA_DIR-none}"
-                printf '%s\\n' "$@" | grep -E 'Tiered|Inline'
-                """);
-        String ofImage = variableOfTheImage("POLYQUEUE_DATA_DIR");
+    void aThrowawayServerUsesTheQuickCompilerUnlessTheUserChoosesAnother(
+            String variables, @Nullable String argument, @Nullable String compiler) throws Exception {
+        executable("bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"");
         String command = "env " + variables + " docker/docker-entrypoint.sh" + (argument == null ? "" : " " + argument);
         ProcessBuilder builder = TestEnvironment.process(command.split(" ", -1));
         builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
-        builder.environment().put("POLYQUEUE_DATA_DIR", ofImage);
 
-        List<String> lines = builder.start().inputReader().lines().toList();
+        List<String> options = builder.start().inputReader().lines().toList();
 
-        assertThat(lines.get(0)).isEqualTo(dataDirectory.replace("image's", ofImage));
-        assertThat(lines.subList(1, lines.size()))
+        assertThat(options)
+                .contains("-Dimage.data-dir=" + variableOfTheImage("POLYQUEUE_DATA_DIR"))
+                .filteredOn(option -> option.matches(".*(Tiered|Inline).*"))
                 .hasSize(compiler == null ? 0 : compiler.equals("Inline") ? 3 : 1)
                 .allMatch(option -> option.contains(compiler));
     }

@@ -9,12 +9,14 @@ import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.platform.settings.SettingAliases;
 import dev.polyqueue.testing.DataDirectory;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.mock.env.MockEnvironment;
@@ -45,7 +47,9 @@ class TemporaryStorageIT {
         settings.setProperty("spring.flyway.enabled", "true"); // keeps the database out of the user's cache
         chooseStorage();
         assertThat(settings.containsProperty(DATA_DIR)).isEqualTo(flushes.equals("off"));
-        settings.setProperty(DATA_DIR, DataDirectory.fresh().toString()); // which has the programs already
+        // This directory has the programs already
+        Map<String, Object> prepared = Map.of(DATA_DIR, DataDirectory.fresh().toString());
+        settings.getPropertySources().addFirst(new MapPropertySource("test", prepared));
 
         new DatabaseInitializer().initialize(context);
 
@@ -80,6 +84,17 @@ class TemporaryStorageIT {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAThrowawayServerIgnoresTheImagesDirectory(boolean throwaway) {
+        settings.withProperty("image.data-dir", "/image").withProperty(DATA_DIR, "/image");
+        settings.setProperty("polyqueue.throwaway", Boolean.toString(throwaway));
+
+        chooseStorage();
+
+        assertThat(settings.getRequiredProperty(DATA_DIR).equals("/image")).isNotEqualTo(throwaway);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "polyqueue.ephemeral, polyqueue.database.url",
         "polyqueue.ephemeral, spring.datasource.url",
@@ -90,6 +105,7 @@ class TemporaryStorageIT {
     })
     void aDatabaseOrDirectoryOfTheUsersOwnIsRefused(String mode, String setting) {
         settings.withProperty(mode, "true").withProperty(setting, "jdbc:postgresql://localhost/shop");
+        settings.setProperty("image.data-dir", "/image");
 
         assertThatThrownBy(this::chooseStorage)
                 .isInstanceOf(InvalidSettingException.class)
