@@ -86,8 +86,9 @@ class UndeclaredSettingsIT {
 
     /** Applies a file, and returns what that has logged. */
     private String apply(String text, CapturedOutput output) {
+        TestServer server = SharedServer.EXCLUSIVE.get();
         int before = output.length();
-        QueueFileFixture.apply(SharedServer.EXCLUSIVE.get(), file("q.yaml", text));
+        TestServer.withoutLosingLogs(() -> QueueFileFixture.apply(server, file("q.yaml", text)));
         return output.toString().substring(before);
     }
 

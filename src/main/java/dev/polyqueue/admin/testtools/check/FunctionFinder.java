@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.check;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.FailureTexts;
 import dev.polyqueue.api.aws.sqs.queue.SqsQueueService;
@@ -95,6 +96,7 @@ final class FunctionFinder {
      * @param unresolved for each variable without a value, the file, the line and how to supply the value
      * @param note only if there are such variables: a line for the test's output, which names them and their keys
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record FunctionEnvironment(
             Map<String, String> variables,
             Map<String, String> unresolved,

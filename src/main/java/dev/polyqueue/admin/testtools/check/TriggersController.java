@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools.check;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.TestAccounts;
@@ -66,6 +67,7 @@ class TriggersController {
      * @param functionName for a queue, a name that the server generated
      * @param timeoutSeconds only for a template's function: its {@code Timeout}, which never cuts off the handler
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record AttachedTrigger(
             UUID id,
             String functionName,
