@@ -3808,6 +3808,10 @@ components:
           type: string
           format: date-time
           description: "When the oldest message was sent; absent if there is none. Converted from the account's clock to real time, so you can use it to calculate the message's age"
+        secondsSinceCount:
+          type: integer
+          format: int64
+          description: How long ago the server last counted all queues; absent until it has. A queue's details have newer counts if all of its consumer groups have counts
         deadLetterQueue:
           type: string
           description: The name of its dead-letter queue
@@ -4014,6 +4018,10 @@ components:
           type: string
           format: date-time
           description: "When the oldest message was sent; absent if there is none. Converted from the account's clock to real time, so you can use it to calculate the message's age"
+        secondsSinceCount:
+          type: integer
+          format: int64
+          description: How long ago the server last counted all queues; absent until it has. A queue's details have newer counts if all of its consumer groups have counts
         deadLetterQueue:
           type: string
           description: The name of its dead-letter queue

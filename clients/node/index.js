@@ -6,8 +6,13 @@ const { isolate, pointAt } = require('./lib/environment');
 const { shared, mainProcess } = require('./lib/main-context');
 const { beforeJestTests, detectRunner } = require('./lib/runners');
 
-/** Long enough for several checks and their explanations. */
-const TEST_TIMEOUT_MILLIS = 60_000;
+const UNIT_MILLIS = { ms: 1, s: 1000, m: 60_000 };
+
+/** A minute more than POLYQUEUE_TIMEOUT, so that the runner does not end a check before it can explain itself. */
+function testTimeout() {
+  const parts = (process.env.POLYQUEUE_TIMEOUT ?? '').toLowerCase().matchAll(/(\d*\.?\d+)(ms|s|m)?/g);
+  return [...parts].reduce((sum, [, amount, unit = 's']) => sum + amount * UNIT_MILLIS[unit], UNIT_MILLIS.m);
+}
 
 // Jest runs no hooks for a file that fails to load or has only skipped tests, so the previous file may still be open
 if (shared.fileEnv !== process.env) shared.endFile?.();
@@ -49,7 +54,7 @@ function usePolyqueue(options) {
   triggers.setInTest(false);
   let running = 0; // subtests and concurrent tests overlap, and only the last one to end may reset the account
   runner.install({
-    testTimeout: TEST_TIMEOUT_MILLIS,
+    testTimeout: testTimeout(),
     beforeTest() {
       running++;
       triggers.setInTest(true);

@@ -61,6 +61,18 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
     });
   }
 
+  test("adds POLYQUEUE_TIMEOUT to the runner's timeout", async (t) => {
+    const project = createProject(t, {
+      'a.test.js': `
+        require('polyqueue-test').${USE};
+        test('it', () => expect(globalThis[Symbol.for('TEST_TIMEOUT_SYMBOL')]).toBe(210_000));`,
+    });
+
+    const { output } = await project.node([JEST], { POLYQUEUE_TIMEOUT: 'PT2M30S' });
+
+    assert.match(output, /Tests: +1 passed/, output);
+  });
+
   test('can be imported under Jest, ignores fake timers, and restores the variables for the next file', async (t) => {
     const file = `
       import { jest } from '@jest/globals';

@@ -1,6 +1,6 @@
 import { Component, h } from './preact.module.js';
 import { get, Live } from './api.js';
-import { mark, SearchField, tags } from './elements.js';
+import { mark, SearchField, staleCountsNotice, tags } from './elements.js';
 import { count, rate, Rates } from './format.js';
 import { components, layout, loadLayout } from './layout.js';
 import { address, filter } from './route.js';
@@ -112,6 +112,7 @@ export class DiagramScreen extends Component {
           ' starting with connected nodes and queues with problems.',
           ' To see others, search by name or select an account.',
         ),
+      staleCountsNotice(diagram?.nodes.find((node) => node.queue)?.queue),
       diagram?.total > 0 && this.diagram(diagram),
     ];
   }

@@ -1,4 +1,5 @@
 import { Component, h } from './preact.module.js';
+import { duration } from './format.js';
 
 /** @import { ComponentChildren, VNode } from './preact.module.js' */
 
@@ -185,3 +186,13 @@ export function when(date, text) {
 
 /** @type {Intl.DateTimeFormatOptions} */
 const exact = { dateStyle: 'medium', timeStyle: 'medium' };
+
+/**
+ * Says how old the message counts are, if that is over a minute. All queues are counted together, so any will do.
+ *
+ * @param {{ secondsSinceCount?: number }} [queue]
+ */
+export function staleCountsNotice(queue) {
+  const age = queue?.secondsSinceCount;
+  return age > 60 && tags.p({ class: 'notice', role: 'status' }, `Messages were last counted ${duration(age)} ago.`);
+}

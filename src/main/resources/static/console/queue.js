@@ -7,7 +7,7 @@ import { queueAddress } from './command.js';
 import { ComposePanel } from './compose.js';
 import { ask } from './dialog.js';
 import { DroppedNotice } from './dropped.js';
-import { copyButton, curves, mark, reveal, tags } from './elements.js';
+import { copyButton, curves, mark, reveal, staleCountsNotice, tags } from './elements.js';
 import { Clock, count, messages, rate, Rates } from './format.js';
 import { ConsumerGroups, groupName } from './groups.js';
 import { ImportPanel } from './import.js';
@@ -123,6 +123,7 @@ export class QueueScreen extends Component {
     const route = this.route();
     return [
       this.heading(queue),
+      queue.groups.some((group) => !group.counts) && staleCountsNotice(queue),
       queue.groups.length > 1 && this.groupMenu(queue),
       this.tabs(queue),
       this.view(queue) ??

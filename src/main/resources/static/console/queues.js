@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { get, Live, queueFileLink, server } from './api.js';
 import { ociCommand, SERVER } from './command.js';
-import { copyable, curves, mark, named, SearchField, tags, when } from './elements.js';
+import { copyable, curves, mark, named, SearchField, staleCountsNotice, tags, when } from './elements.js';
 import { Clock, count, duration, rate, Rates } from './format.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
 import { sharedStateNames } from './states.js';
@@ -146,6 +146,7 @@ export class QueuesScreen extends Component {
         ),
       ),
       failure && !queues && p({ class: 'empty' }, failure),
+      staleCountsNotice(queues?.[0]),
       queues?.length === 0 &&
         div({ class: 'empty' }, p('No matching queues.'), a({ href: address({}) }, 'Show all queues')),
       queues?.length > 0 && this.list(queues),

@@ -1,5 +1,6 @@
 package dev.polyqueue.testing;
 
+import dev.polyqueue.engine.concurrent.Deadline;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +61,7 @@ public final class TcpProxy implements AutoCloseable {
     private final Set<Connection> connections = new HashSet<>();
     private final List<Watch> watches = new ArrayList<>();
     private boolean newConnectionsAreSilent;
+    private volatile Duration latency = Duration.ZERO;
 
     private TcpProxy(InetSocketAddress target) throws IOException {
         this.target = target;
@@ -92,6 +95,11 @@ public final class TcpProxy implements AutoCloseable {
     /** The port on which the proxy listens. */
     public int port() {
         return listener.getLocalPort();
+    }
+
+    /** Delays the database's responses, as an overloaded machine does. Zero ends that. */
+    public void delayResponses(Duration delay) {
+        latency = delay;
     }
 
     /** Silences the connections that are open now, while new ones work, as after a failover from a dead host. */
@@ -222,6 +230,9 @@ public final class TcpProxy implements AutoCloseable {
             try {
                 for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
                     inspect(direction, buffer, length);
+                    if (direction == Direction.FROM_DATABASE) {
+                        Deadline.after(latency).await();
+                    }
                     awaitEndOfSilence();
                     to.getOutputStream().write(buffer, 0, length);
                 }

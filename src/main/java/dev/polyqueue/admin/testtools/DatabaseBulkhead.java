@@ -1,5 +1,6 @@
 package dev.polyqueue.admin.testtools;
 
+import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.concurrent.WorkerPool;
@@ -7,6 +8,7 @@ import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -16,15 +18,16 @@ import java.util.function.Supplier;
  */
 public final class DatabaseBulkhead {
 
-    /** The time for a check's own work, which it needs even if it does not wait. */
-    private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
     private final ThreadPoolExecutor threads;
     private final WorkerPool readPool;
+    private final Duration requestTimeout;
 
-    DatabaseBulkhead(ThreadPoolExecutor threads, WorkerPool readPool) {
+    DatabaseBulkhead(ThreadPoolExecutor threads, WorkerPool readPool, Duration requestTimeout) {
         this.threads = threads;
         this.readPool = readPool;
+        this.requestTimeout = requestTimeout;
     }
 
     /** Runs a call that manages an account, and may take as long as its transactions do. */
@@ -38,42 +41,48 @@ public final class DatabaseBulkhead {
     }
 
     /**
-     * Runs a check's query.
+     * Runs a check's query, which may use the rest of the check's time, plus the database's request timeout.
      *
-     * @param wait the end of the check's current wait
-     * @throws InvalidRequestException with the status 503 if there is no result five seconds after that
+     * @param wait the check's deadline
+     * @throws InvalidRequestException with the status 503 if there is no result in time
      */
     public <T> T query(Deadline wait, Supplier<T> query) {
-        Future<T> result = threads.submit(query::get);
-        try {
-            return await(wait, result);
-        } finally {
-            if (result.cancel(false)) {
-                threads.purge();
+        return retry(wait, deadline -> {
+            Future<T> result = threads.submit(query::get);
+            try {
+                return Futures.await(result, deadline, StoreUnavailableException::timedOut);
+            } finally {
+                if (result.cancel(false)) {
+                    threads.purge();
+                }
             }
-        }
-    }
-
-    /** Runs a check's query that is not part of a wait. */
-    public <T> T query(Supplier<T> query) {
-        return query(Deadline.after(Duration.ZERO), query);
+        });
     }
 
     /** Like {@link #query}, but in the read pool, because counting a large queue would hold up all other accounts. */
     public <T> T count(Deadline wait, Supplier<T> count) {
-        return await(wait, readPool.submit(count::get));
+        return await(wait, () -> readPool.submit(count::get));
     }
 
-    /** Waits for work that runs elsewhere, such as on the writer. Fails like {@link #query}. */
-    public <T> T await(Deadline wait, Future<T> result) {
-        Deadline deadline = wait.plus(GRACE);
-        return Futures.await(
-                result,
-                deadline,
-                () -> InvalidRequestException.refused(
-                        503,
-                        "Unavailable",
-                        "The check did not complete" + FailureTexts.within(deadline.length())
-                                + ". The database is not responding, or the server is overloaded"));
+    /** Like {@link #query}, for work that runs elsewhere, such as on the writer. */
+    public <T> T await(Deadline wait, Supplier<? extends Future<T>> start) {
+        return retry(wait, deadline -> Futures.await(start.get(), deadline, StoreUnavailableException::timedOut));
+    }
+
+    /** A transaction gives up after the request timeout, when the check may still have time for another. */
+    private <T> T retry(Deadline wait, Function<Deadline, T> attempt) {
+        Deadline deadline = Deadline.after(requestTimeout.plusNanos(Math.max(0, wait.remainingNanos())));
+        do {
+            try {
+                return attempt.apply(deadline);
+            } catch (StoreUnavailableException unavailable) {
+                Deadline.after(RETRY_PAUSE).await();
+            }
+        } while (!deadline.hasPassed());
+        throw InvalidRequestException.refused(
+                503,
+                "Unavailable",
+                "The check did not complete" + FailureTexts.within(wait.length().plus(requestTimeout))
+                        + ". The database is not responding, or the server is overloaded");
     }
 }

@@ -3,6 +3,7 @@ package dev.polyqueue.admin.testtools;
 import dev.polyqueue.api.dispatch.ControllerPool;
 import dev.polyqueue.api.openapi.ApiDocument;
 import dev.polyqueue.engine.concurrent.WorkerPool;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.PoolThreadFactory;
 import java.util.concurrent.Executors;
@@ -53,8 +54,9 @@ class TestToolsConfiguration {
     }
 
     @Bean
-    DatabaseBulkhead databaseBulkhead(ThreadPoolExecutor accountExecutor, WorkerPool readPool) {
-        return new DatabaseBulkhead(accountExecutor, readPool);
+    DatabaseBulkhead databaseBulkhead(
+            ThreadPoolExecutor accountExecutor, WorkerPool readPool, DatabaseTimeouts timeouts) {
+        return new DatabaseBulkhead(accountExecutor, readPool, timeouts.request());
     }
 
     @Bean

@@ -6,20 +6,15 @@ import java.util.concurrent.TimeUnit;
 /** The end of a wait, in real time. Account clocks do not affect it. */
 public final class Deadline {
 
-    private final long start;
+    private final long start = System.nanoTime();
     private final Duration length;
 
-    private Deadline(long start, Duration length) {
-        this.start = start;
+    private Deadline(Duration length) {
         this.length = length;
     }
 
     public static Deadline after(Duration length) {
-        return new Deadline(System.nanoTime(), length);
-    }
-
-    public Deadline plus(Duration more) {
-        return new Deadline(start, length.plus(more));
+        return new Deadline(length);
     }
 
     /** The time from the start of the wait to its end. */

@@ -6,7 +6,10 @@ import java.util.function.IntSupplier;
 
 /**
  * Limits the share of time that repeated work takes: after each run, wait a multiple of the time that the run took.
- * With a factor of 9, for example, the work takes a tenth of the time, however large the data or slow the database.
+ * With a factor of 9, for example, the work takes a tenth of the time.
+ *
+ * <p>No pause exceeds 45 seconds or four times the run, whichever is longer. One slow run therefore does not suspend
+ * the work for long, and work that is always slow still takes only a fifth of the time.
  *
  * @param factor the pause as a multiple of the run's duration
  * @param min the shortest pause
@@ -14,10 +17,13 @@ import java.util.function.IntSupplier;
  */
 public record Pacing(int factor, Duration min, Duration max) {
 
+    private static final Duration CEILING = Duration.ofSeconds(45);
+    private static final int SLOW_RUN_FACTOR = 4;
+
     /** For maintenance that nobody waits for, which gets a ninth of the time. */
     public static final Pacing BACKGROUND = times(8).atLeast(Duration.ofMillis(5));
 
-    /** A pause of the given multiple of a run's duration, without bounds. */
+    /** A pause of the given multiple of a run's duration. */
     public static Pacing times(int factor) {
         return new Pacing(factor, Duration.ZERO, Duration.ofNanos(Long.MAX_VALUE));
     }
@@ -32,7 +38,8 @@ public record Pacing(int factor, Duration min, Duration max) {
 
     /** The pause after a run of the given duration. */
     public long pauseNanos(long runNanos) {
-        return Math.min(Math.max(factor * runNanos, min.toNanos()), max.toNanos());
+        long longest = Math.min(max.toNanos(), Math.max(CEILING.toNanos(), SLOW_RUN_FACTOR * runNanos));
+        return Math.min(Math.max(factor * runNanos, min.toNanos()), longest);
     }
 
     /** The time at which the next run is due. All three times are on the scale of {@link System#nanoTime}. */

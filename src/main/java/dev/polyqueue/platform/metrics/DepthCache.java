@@ -14,8 +14,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Caches the message counts of all queues. A recount happens when the counts are older than the caller allows, but
- * never sooner than 100 times the duration of the last count, so counting takes at most 1 % of the time. Concurrent
- * callers share one count.
+ * is {@linkplain Pacing paced} so that counting normally takes at most 1 % of the time. Concurrent callers share one
+ * count.
  */
 @Component
 public final class DepthCache {

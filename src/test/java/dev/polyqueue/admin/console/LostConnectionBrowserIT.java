@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The console behind a reverse proxy that answers some requests in the server's place. */
 @Slow
@@ -78,6 +80,24 @@ class LostConnectionBrowserIT {
             forward(exchange);
         }
         pages.seeNoText(LOST);
+    }
+
+    @Test
+    void countsThatAreOverAMinuteOldShowTheirAge() {
+        ConsoleClient client = new ConsoleClient(server);
+        client.createQueue("aging");
+        JsonNode page = client.get("");
+        ObjectNode queue = (ObjectNode) page.at("/queues/0");
+
+        queue.put("secondsSinceCount", 130);
+        intercept(QUEUES, answer(200, "application/json", page.toString()));
+        open("");
+        pages.seeText("Messages were last counted 2 min ago.");
+        pages.picture("stale-counts");
+
+        queue.put("secondsSinceCount", 60);
+        intercept(QUEUES, answer(200, "application/json", page.toString()));
+        pages.seeNoText("last counted");
     }
 
     @Test

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 /** The order of the list of queues, and the diagram. */
 class OverviewIT {
 
-    /** Counts are cached for 100 times as long as counting took, which is long on a busy machine. */
+    /** Counts are cached for 45 seconds on a busy machine. */
     static final Duration UNTIL_COUNTED = Duration.ofMinutes(2);
 
     private final ConsoleClient client = new ConsoleClient(TestServer.shared());

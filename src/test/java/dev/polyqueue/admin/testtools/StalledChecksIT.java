@@ -51,7 +51,7 @@ class StalledChecksIT {
                     .toList();
 
             assertThat(CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new)))
-                    .succeedsWithin(Duration.ofSeconds(30));
+                    .succeedsWithin(Duration.ofMinutes(2));
             checks.forEach(check ->
                     assertThat(failure(check.join(), 503, "Unavailable")).contains("did not complete"));
         } finally {
@@ -80,8 +80,8 @@ class StalledChecksIT {
             filtersMayBeRead.complete(null);
 
             // The events check stalls while it waits for its count, and the requests check while it settles
-            assertThat(failure(checks.get(0).join(), 503, "Unavailable")).contains("did not complete within 6 s");
-            assertThat(failure(checks.get(1).join(), 503, "Unavailable")).contains("did not complete within 7 s");
+            assertThat(failure(checks.get(0).join(), 503, "Unavailable")).contains("did not complete within 16 s");
+            assertThat(failure(checks.get(1).join(), 503, "Unavailable")).contains("did not complete within 17 s");
         } finally {
             filtersMayBeRead.complete(null);
             answer.complete(null);
@@ -154,7 +154,7 @@ class StalledChecksIT {
         }
     }
 
-    private static void occupy(ThreadPoolExecutor threads, CompletableFuture<Void> until) {
+    static void occupy(ThreadPoolExecutor threads, CompletableFuture<Void> until) {
         for (int i = 0; i < threads.getMaximumPoolSize(); i++) {
             threads.execute(until::join);
         }

@@ -5,6 +5,7 @@ import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.TestServer;
+import dev.polyqueue.testing.TestUsers;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -35,6 +36,7 @@ public final class TestAccount {
     public final String number;
     public final SqsClient sqs;
     private final String url;
+    private boolean logsIn;
 
     private TestAccount(String url, String number) {
         this.url = url;
@@ -70,6 +72,12 @@ public final class TestAccount {
         return new TestAccount(server.url(), number);
     }
 
+    /** Makes the requests to the test tools log in, which a server with keys requires. */
+    TestAccount asOperator() {
+        logsIn = true;
+        return this;
+    }
+
     /** A response of the test tools. */
     public record Reply(int status, JsonNode body) {
 
@@ -96,6 +104,9 @@ public final class TestAccount {
         HttpRequest.Builder request = Http.request(url + "/_polyqueue/" + path + own)
                 .header("Content-Type", "application/json")
                 .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
+        if (logsIn) {
+            request.header("Authorization", TestUsers.basic(TestUsers.OPERATOR));
+        }
         return Http.sendAsync(request)
                 .thenApply(response -> new Reply(
                         response.statusCode(),

@@ -60,7 +60,7 @@ public final class QueueCountCache {
     private final WorkerPool readPool;
     private CompletableFuture<Map<Long, Depth>> running = CompletableFuture.completedFuture(Map.of());
     private Deadline runningDeadline = Deadline.after(Duration.ZERO);
-    private @Nullable Snapshot counted;
+    private volatile @Nullable Snapshot counted;
     private volatile Map<Long, Depth> latest = Map.of();
 
     QueueCountCache(
@@ -105,6 +105,15 @@ public final class QueueCountCache {
             latest = snapshot.depths().stream().collect(Collectors.toMap(Depth::queueId, depth -> depth));
         }
         return latest;
+    }
+
+    /** The age of the {@link #latest} counts; null if there are none yet. */
+    @Nullable
+    Long secondsSinceCount() {
+        Snapshot snapshot = counted;
+        return snapshot == null
+                ? null
+                : Duration.ofMillis(clocks.service().now() - snapshot.at()).toSeconds();
     }
 
     /** Sorts queues by the given counts. */

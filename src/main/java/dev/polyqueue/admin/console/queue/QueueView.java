@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param blockedMessageGroups how many message groups are blocked by a hidden first message; only in FIFO queues
  * @param oldest when the oldest message was sent; absent if there is none. Converted from the account's clock to real
  *     time, so you can use it to calculate the message's age
+ * @param secondsSinceCount how long ago the server last counted all queues; absent until it has. A queue's details have
+ *     newer counts if all of its consumer groups have counts
  * @param deadLetterQueue the name of its dead-letter queue
  * @param sources the names of the queues that use this one as their dead-letter queue
  * @param sent how many messages were sent to it since this server started
@@ -48,6 +50,7 @@ public record QueueView(
         @Nullable Long deadLetters,
         @Nullable Long blockedMessageGroups,
         @Nullable Instant oldest,
+        @Nullable Long secondsSinceCount,
         @Nullable String deadLetterQueue,
         List<String> sources,
         long sent,
@@ -75,6 +78,7 @@ public record QueueView(
                 depth == null ? null : depth.deadLetters(),
                 depth == null || !queue.isFifo() ? null : depth.blockedMessageGroups(),
                 depth == null || depth.oldestSentAt() < 0 ? null : Instant.ofEpochMilli(depth.oldestSentAt()),
+                counts.secondsSinceCount(),
                 redrive == null ? null : redrive.deadLetterQueue(),
                 entry.sources(),
                 counts.events(Event.SENT, queue.id()),

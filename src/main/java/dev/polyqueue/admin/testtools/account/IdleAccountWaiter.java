@@ -4,13 +4,13 @@ import dev.polyqueue.admin.testtools.ConditionalOnTestTools;
 import dev.polyqueue.admin.testtools.DatabaseBulkhead;
 import dev.polyqueue.admin.testtools.fault.FaultRegistry;
 import dev.polyqueue.engine.concurrent.Deadline;
-import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.engine.message.service.MessageService;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Dispatcher;
+import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -90,9 +90,8 @@ public final class IdleAccountWaiter {
     }
 
     /** Counts the {@link UnfinishedWork}, without overlooking a message that moves meanwhile. */
-    public long countWorkLeft(Set<String> accounts) {
-        Deadline now = Deadline.after(Duration.ZERO);
-        return confirmingZero(() -> unfinished.count(accounts, now), () -> deliveries(accounts));
+    public long countWorkLeft(Set<String> accounts, Deadline wait) {
+        return confirmingZero(() -> unfinished.count(accounts, wait), () -> deliveries(accounts));
     }
 
     /**
@@ -126,6 +125,9 @@ public final class IdleAccountWaiter {
         /** When the wait began, or when a check last found that a message had been received or finished. */
         private long busyAt = System.nanoTime();
 
+        /** The nanoseconds since then that slow looks took. A slow database holds up the application too. */
+        private long excused;
+
         private Watch(Set<String> accounts, Duration maxIdle, Deadline wait) {
             this.maxIdle = maxIdle;
             this.wait = wait;
@@ -150,17 +152,20 @@ public final class IdleAccountWaiter {
             if (isQuiet) {
                 return Outcome.QUIET;
             }
-            return System.nanoTime() - busyAt >= maxIdle.toNanos() ? Outcome.STALLED : Outcome.BUSY;
+            long idle = System.nanoTime() - busyAt - (wait.hasPassed() ? 0 : excused);
+            return idle >= maxIdle.toNanos() ? Outcome.STALLED : Outcome.BUSY;
         }
 
         private boolean isLongEnough() {
             long startedAt = System.nanoTime();
             long inProgress = countInProgress(accounts);
             long work = unfinished.count(accounts, wait);
+            excused += Math.max(0, System.nanoTime() - startedAt - QUIET.toNanos());
             long before = deliveries; // a message can be received and deleted between two checks
             deliveries = deliveries(accounts);
             if (deliveries != before || work < lastWork) {
                 busyAt = System.nanoTime();
+                excused = 0;
             }
             lastWork = work;
             if (work + inProgress > 0) {
@@ -178,13 +183,13 @@ public final class IdleAccountWaiter {
     }
 
     private long countInFlight(Set<String> accounts) {
+        Deadline wait = Deadline.after(Duration.ofSeconds(DatabaseTimeouts.WHOLE_QUEUE_SECONDS));
         long total = countInProgress(accounts);
         for (String account : accounts) {
             for (Queue queue : database.call(() -> queues.ofAccount(account))) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
                     // One query at a time, so that an account with many queues does not crowd out the others.
-                    total += database.count(
-                            Deadline.after(Futures.MAX_WAIT), () -> messages.countInFlight(queue, consumerGroup));
+                    total += database.count(wait, () -> messages.countInFlight(queue, consumerGroup));
                 }
             }
         }

@@ -154,7 +154,7 @@ public final class UnfinishedWork {
             return database.count(wait, () -> messages.countInFlight(queue, group));
         }
         // The count would wait for this too, but on one of the read pool's threads.
-        database.await(wait, messages.moveDueDeadLetters(queue));
+        database.await(wait, () -> messages.moveDueDeadLetters(queue));
         MessageCounts counts = database.count(wait, () -> messages.counts(queue, group));
         return counts.visible() + counts.delayed() + counts.inFlight() + duplicates.countDeletedByDuplicate(group.id());
     }

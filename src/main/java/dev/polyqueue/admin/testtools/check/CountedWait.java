@@ -174,7 +174,7 @@ final class CountedWait {
         }
 
         private Optional<Objection> objectToWorkLeft() {
-            long left = idleWaiter.countWorkLeft(accounts);
+            long left = idleWaiter.countWorkLeft(accounts, expected.deadline());
             return left == 0 ? Optional.empty() : unfinished(left, listWork());
         }
 
@@ -195,12 +195,14 @@ final class CountedWait {
         }
 
         private List<MessageCopy> listWork() {
-            return database.query(() -> work.list(accounts));
+            return database.query(expected.deadline(), () -> work.list(accounts));
         }
 
         private Optional<Objection> unfinished(long number, List<MessageCopy> known) {
-            return database.query(() -> Optional.of(Objection.unfinished(
-                    number, expected.settle(), known, work.withWaitingDuplicates(accounts), describer)));
+            return database.query(
+                    expected.deadline(),
+                    () -> Optional.of(Objection.unfinished(
+                            number, expected.settle(), known, work.withWaitingDuplicates(accounts), describer)));
         }
 
         private List<MessageCopy> pending() {

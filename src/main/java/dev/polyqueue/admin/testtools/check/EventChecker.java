@@ -8,9 +8,7 @@ import dev.polyqueue.admin.testtools.history.EventSource;
 import dev.polyqueue.admin.testtools.history.EventType;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
-import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.platform.AccountWarningLog;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,12 +64,12 @@ class EventChecker {
     Found check(Set<String> accounts, @Nullable Long after, EventFilter filter, ExpectedCount expected) {
         history.checkCursor(after);
         Check check = new Check(accounts, new EventCursor(history, accounts, after), filter, expected);
-        check.findSources(Deadline.after(expected.maxWait())); // refuses an ambiguous name at once
+        check.findSources(); // refuses an ambiguous name at once
         Optional<Objection> objection = countedWait.await(accounts, expected, check::count);
         try {
             return !expected.isExact() && check.hasEnough() ? check.result() : check.conclude(objection);
         } catch (CheckFailedException failure) {
-            throw failure.followedBy(inactiveFunctions.describe(accounts, filter.sources()));
+            throw failure.followedBy(inactiveFunctions.describe(accounts, filter.sources(), expected.deadline()));
         }
     }
 
@@ -94,9 +92,10 @@ class EventChecker {
         }
 
         /** Also moves their due dead letters, so that those have their events. */
-        List<EventSource> findSources(Deadline wait) {
-            List<EventSource> found = database.query(wait, () -> finder.find(accounts, filter.sources()));
-            finder.moveDueDeadLetters(found, wait);
+        List<EventSource> findSources() {
+            List<EventSource> found =
+                    database.query(expected.deadline(), () -> finder.find(accounts, filter.sources()));
+            finder.moveDueDeadLetters(found, expected.deadline());
             return found;
         }
 
@@ -134,10 +133,11 @@ class EventChecker {
         }
 
         Found conclude(Optional<Objection> objection) {
-            List<EventSource> sources = findSources(Deadline.after(Duration.ZERO));
+            List<EventSource> sources = findSources();
             count();
             if (sources.isEmpty() && !sourceHasEvents) {
                 sources = database.query(
+                        expected.deadline(),
                         () -> finder.require(accounts, filter.sources(), expected.count() > 0 ? 408 : 409));
             }
             return verdict(sources, objection);
@@ -167,7 +167,7 @@ class EventChecker {
             objection.ifPresent(reason -> reason.refuse(accounts, claim));
             if (expected.isNone()) {
                 warnOfNearMisses(sources);
-                inactiveFunctions.warn(accounts, filter.sources(), claim);
+                inactiveFunctions.warn(accounts, filter.sources(), claim, expected.deadline());
             }
             return result();
         }
@@ -191,7 +191,8 @@ class EventChecker {
         private void checkDeadLetterQueue(List<EventSource> sources) {
             if (filter.sources().isAboutQueues()
                     && !sources.isEmpty()
-                    && database.query(() -> sources.stream().noneMatch(finder::hasDeadLetterQueue))) {
+                    && database.query(
+                            expected.deadline(), () -> sources.stream().noneMatch(finder::hasDeadLetterQueue))) {
                 throw CheckFailedException.conflict(
                         "NoDeadLetterQueue",
                         "There can be no deadLettered event" + filter.sources()

@@ -8,7 +8,6 @@ import dev.polyqueue.admin.testtools.history.EventView;
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import dev.polyqueue.admin.testtools.history.SourceNameResolver;
-import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.platform.http.Problem;
 import dev.polyqueue.platform.http.StreamedResponse;
@@ -133,8 +132,8 @@ class EventsController {
             @RequestParam(defaultValue = "false") boolean allowPending) {
         ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
         return () -> {
-            EventFilter filter = database.query(
-                    Deadline.after(expected.maxWait()), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS));
+            EventFilter filter =
+                    database.query(expected.deadline(), () -> filter(accounts, parameters, ExpectedCount.PARAMETERS));
             EventChecker.Found found = checker.check(accounts.names(), after, filter, expected);
             idleWarnings.checked(filter, found.events());
             return new Events(views(found.events()), String.valueOf(found.cursor()));

@@ -2,6 +2,7 @@ package dev.polyqueue.admin.testtools.check;
 
 import dev.polyqueue.admin.testtools.Durations;
 import dev.polyqueue.admin.testtools.FailureTexts;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import java.time.Duration;
 import java.util.Set;
@@ -11,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * How many events or requests a check expects.
  *
  * @param isExact whether a higher count also fails
- * @param maxWait how long to wait for the count
+ * @param deadline the end of the check's timeout, counted from its request
  * @param settle how long an exact check then waits for the account to become quiet, counted from its last progress
  * @param allowsPending whether an exact check may pass although the application has not finished its messages
  */
-record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration settle, boolean allowsPending) {
+record ExpectedCount(int count, boolean isExact, Deadline deadline, Duration settle, boolean allowsPending) {
 
     /** The default of the {@code settle} parameter. */
     static final String SETTLE = "3s";
@@ -43,7 +44,13 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
         }
         Duration maxWait = Durations.wait(wait);
         int count = exactly != null ? exactly : atLeast != null ? atLeast : maxWait.isZero() ? 0 : 1;
-        return new ExpectedCount(count, exactly != null, maxWait, Durations.wait("settle", settle), allowPending);
+        return new ExpectedCount(
+                count, exactly != null, Deadline.after(maxWait), Durations.wait("settle", settle), allowPending);
+    }
+
+    /** How long to wait for the count. */
+    Duration maxWait() {
+        return deadline.length();
     }
 
     boolean isMetBy(int found) {
@@ -52,7 +59,7 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
 
     /** The longest time to wait for an application that is starting. */
     Duration patience() {
-        return maxWait.compareTo(settle) > 0 ? maxWait : settle;
+        return maxWait().compareTo(settle) > 0 ? maxWait() : settle;
     }
 
     /** Whether it expects that nothing has happened. */
@@ -80,7 +87,7 @@ record ExpectedCount(int count, boolean isExact, Duration maxWait, Duration sett
     String notMet(String noun, String criteria, int found) {
         return "Expected "
                 + (isNone() ? "no " + noun : (isExact ? "exactly " : "at least ") + FailureTexts.count(count, noun))
-                + criteria + (found < count ? FailureTexts.within(maxWait) : "") + ", but found "
+                + criteria + (found < count ? FailureTexts.within(maxWait()) : "") + ", but found "
                 + (found == 0 ? "none" : found);
     }
 }

@@ -127,10 +127,13 @@ class FaultChecker {
         if (idle.isEmpty()) {
             return;
         }
-        String text = database.query(() -> idle.stream()
-                .limit(MAX_LISTED)
-                .map(fault -> "The test added " + fault + ", but it never hit a request. " + reason(accounts, fault))
-                .collect(Collectors.joining("\n")));
+        String text = database.query(
+                Deadline.after(SETTLE),
+                () -> idle.stream()
+                        .limit(MAX_LISTED)
+                        .map(fault ->
+                                "The test added " + fault + ", but it never hit a request. " + reason(accounts, fault))
+                        .collect(Collectors.joining("\n")));
         String more = idle.size() > MAX_LISTED
                 ? "\n" + FailureTexts.count(idle.size() - MAX_LISTED, "more fault") + " also never hit a request."
                 : "";

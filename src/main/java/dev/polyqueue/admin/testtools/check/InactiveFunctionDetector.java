@@ -13,6 +13,7 @@ import dev.polyqueue.api.aws.lambda.EndpointResolver;
 import dev.polyqueue.api.aws.lambda.FunctionArn;
 import dev.polyqueue.api.aws.sns.TopicArn;
 import dev.polyqueue.api.aws.sqs.queue.QueueArn;
+import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.engine.function.EventSourceMapping;
 import dev.polyqueue.engine.function.FunctionRegistry;
 import dev.polyqueue.engine.queue.Provider;
@@ -74,22 +75,22 @@ final class InactiveFunctionDetector {
     private record Inactive(String functionName, String source, String reason) {}
 
     /** Warns that a check for none, which has passed with this claim, says nothing about such functions. */
-    void warn(Set<String> accounts, SourceFilter checked, String claim) {
+    void warn(Set<String> accounts, SourceFilter checked, String claim, Deadline wait) {
         String account = Collections.min(accounts); // any will do, because they are listed and reset together
-        for (String sentence : describe(accounts, checked)) {
+        for (String sentence : describe(accounts, checked, wait)) {
             warnings.add(account, "The check that " + claim + " passed, but a function has not run. " + sentence);
         }
     }
 
     /** Returns a line about each such function. */
-    List<String> describe(Set<String> accounts, SourceFilter checked) {
+    List<String> describe(Set<String> accounts, SourceFilter checked, Deadline wait) {
         List<Inactive> inactive = Stream.concat(withWaitingMessages(accounts), withMissedMessages(accounts))
                 .distinct()
                 .toList();
         if (inactive.isEmpty()) {
             return List.of(); // the usual case, which needs no query
         }
-        return database.query(() -> {
+        return database.query(wait, () -> {
             Set<String> destinations = destinations(accounts, checked);
             return finder.logicalIds(accounts)
                     .of(Kind.FUNCTION)

@@ -72,7 +72,7 @@ class RequestChecker {
         try {
             return verdict(accounts, journal.select(accounts, after), filter, expected, objection);
         } catch (CheckFailedException failure) {
-            throw failure.followedBy(inactiveFunctions.describe(accounts, filter.source()));
+            throw failure.followedBy(inactiveFunctions.describe(accounts, filter.source(), expected.deadline()));
         }
     }
 
@@ -132,7 +132,7 @@ class RequestChecker {
         if (naming.stream().anyMatch(request -> !expected.isNone() || filter.selectsAction(request))) {
             return;
         }
-        List<EventSource> sources = database.query(() -> {
+        List<EventSource> sources = database.query(expected.deadline(), () -> {
             try {
                 return naming.isEmpty()
                         ? finder.require(accounts, filter.source(), expected.count() > 0 ? 408 : 409)
@@ -192,7 +192,7 @@ class RequestChecker {
         }
         objection.ifPresent(reason -> reason.refuse(accounts, claim));
         if (expected.isNone()) {
-            inactiveFunctions.warn(accounts, filter.source(), claim);
+            inactiveFunctions.warn(accounts, filter.source(), claim, expected.deadline());
         }
         return new Selection(selected, all.cursor(), all.incomplete());
     }

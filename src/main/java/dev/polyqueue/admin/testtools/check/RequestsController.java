@@ -6,7 +6,6 @@ import dev.polyqueue.admin.testtools.TestAccounts;
 import dev.polyqueue.admin.testtools.TestToolsPaths;
 import dev.polyqueue.admin.testtools.journal.RequestView;
 import dev.polyqueue.api.ApiRegistry;
-import dev.polyqueue.engine.concurrent.Deadline;
 import dev.polyqueue.platform.http.Problem;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -101,8 +100,7 @@ class RequestsController {
             @RequestParam(defaultValue = "false") boolean allowPending) {
         ExpectedCount expected = ExpectedCount.of(atLeast, exactly, wait, settle, allowPending);
         return () -> {
-            RequestFilter filter =
-                    database.query(Deadline.after(expected.maxWait()), () -> filter(accounts, parameters));
+            RequestFilter filter = database.query(expected.deadline(), () -> filter(accounts, parameters));
             var found = checker.check(accounts.names(), after, filter, expected);
             return new Requests(found.requests(), String.valueOf(found.cursor()));
         };

@@ -166,7 +166,7 @@ final class SourceFinder {
         sources.stream()
                 .flatMap(source -> source instanceof InQueue in ? Stream.of(in.queue()) : Stream.empty())
                 .distinct()
-                .forEach(queue -> database.await(wait, messages.moveDueDeadLetters(queue)));
+                .forEach(queue -> database.await(wait, () -> messages.moveDueDeadLetters(queue)));
     }
 
     /** Whether the source dead-letters messages that are received too often. */

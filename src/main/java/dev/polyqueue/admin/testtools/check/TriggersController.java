@@ -112,7 +112,7 @@ class TriggersController {
         return () -> {
             FunctionKey function = database.call(() -> functions.findDeclared(accounts.names(), name, region));
             if (function != null) {
-                LogicalIds ids = database.query(() -> sources.logicalIds(accounts.names()));
+                LogicalIds ids = database.call(() -> sources.logicalIds(accounts.names()));
                 return AttachedTrigger.of(triggers.attach(function, request), function, ids.timeoutOf(function.name()));
             }
             QueueKey queue = database.call(() -> sources.requireSqsQueue(accounts.names(), name, region));
@@ -142,8 +142,8 @@ class TriggersController {
     Callable<FunctionEnvironment> getFunctionEnvironment(
             TestAccounts accounts, @PathVariable("function") String name, HttpServletRequest request) {
         String server = aws.urlOf(Objects.requireNonNull(ApiRequest.find(request)));
-        return () -> functions.environment(
-                database.query(() -> functions.requireInTemplate(accounts.names(), name)), server);
+        return () ->
+                functions.environment(database.call(() -> functions.requireInTemplate(accounts.names(), name)), server);
     }
 
     /**

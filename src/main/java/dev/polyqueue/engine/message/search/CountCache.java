@@ -24,8 +24,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * Counts the deliveries of a consumer group and their size. A small consumer group is counted on every request, so that
- * changes show immediately. The count of a large one is cached for 50 times as long as it took, at least a second, so
- * that counting takes no more than 2% of a processor. Simultaneous requests share one count. While a large
+ * changes show immediately. The count of a large one is cached, and {@linkplain Pacing paced} so that counting
+ * normally takes no more than 2% of a processor. Simultaneous requests share one count. While a large
  * consumer group is counted again, other requests get its previous count, so that they do not fill the read pool.
  */
 @Service
