@@ -4,7 +4,7 @@
  *
  * When it returns, the server is running and the AWS_* and ALIBABA_CLOUD_* environment variables point at the account,
  * so load your application after this call. It also raises the runner's test timeout to one minute, plus
- * POLYQUEUE_TIMEOUT if that is set.
+ * twice POLYQUEUE_TIMEOUT if that is set.
  *
  * After each test, it fails the test if a fault never hit a request, adds the latest events and requests to any
  * failure, prints the warnings, and resets the account. After the last test, it deletes the account and

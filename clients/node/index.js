@@ -8,10 +8,10 @@ const { beforeJestTests, detectRunner } = require('./lib/runners');
 
 const UNIT_MILLIS = { ms: 1, s: 1000, m: 60_000 };
 
-/** A minute more than POLYQUEUE_TIMEOUT, so that the runner does not end a check before it can explain itself. */
+/** Lets a check finish and explain itself. An exact one waits twice: for its count, and for unfinished work. */
 function testTimeout() {
   const parts = (process.env.POLYQUEUE_TIMEOUT ?? '').toLowerCase().matchAll(/(\d*\.?\d+)(ms|s|m)?/g);
-  return [...parts].reduce((sum, [, amount, unit = 's']) => sum + amount * UNIT_MILLIS[unit], UNIT_MILLIS.m);
+  return [...parts].reduce((sum, [, amount, unit = 's']) => sum + 2 * amount * UNIT_MILLIS[unit], UNIT_MILLIS.m);
 }
 
 // Jest runs no hooks for a file that fails to load or has only skipped tests, so the previous file may still be open

@@ -65,7 +65,7 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
     const project = createProject(t, {
       'a.test.js': `
         require('polyqueue-test').${USE};
-        test('it', () => expect(globalThis[Symbol.for('TEST_TIMEOUT_SYMBOL')]).toBe(210_000));`,
+        test('it', () => expect(globalThis[Symbol.for('TEST_TIMEOUT_SYMBOL')]).toBe(360_000));`,
     });
 
     const { output } = await project.node([JEST], { POLYQUEUE_TIMEOUT: 'PT2M30S' });

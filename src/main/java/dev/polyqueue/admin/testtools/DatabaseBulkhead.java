@@ -40,6 +40,11 @@ public final class DatabaseBulkhead {
         Futures.await(threads.submit(call));
     }
 
+    /** Like {@link #call}, but in the read pool, for a count that is not part of a check. */
+    public <T> T count(Supplier<T> count) {
+        return Futures.await(readPool.submit(count::get));
+    }
+
     /**
      * Runs a check's query, which may use the rest of the check's time, plus the database's request timeout.
      *

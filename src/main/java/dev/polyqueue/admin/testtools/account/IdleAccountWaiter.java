@@ -10,7 +10,6 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.topic.Dispatcher;
-import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -125,7 +124,7 @@ public final class IdleAccountWaiter {
         /** When the wait began, or when a check last found that a message had been received or finished. */
         private long busyAt = System.nanoTime();
 
-        /** The nanoseconds since then that slow looks took. A slow database holds up the application too. */
+        /** Nanoseconds lost to slow queries since then. A slow database holds up the application too. */
         private long excused;
 
         private Watch(Set<String> accounts, Duration maxIdle, Deadline wait) {
@@ -183,13 +182,12 @@ public final class IdleAccountWaiter {
     }
 
     private long countInFlight(Set<String> accounts) {
-        Deadline wait = Deadline.after(Duration.ofSeconds(DatabaseTimeouts.WHOLE_QUEUE_SECONDS));
         long total = countInProgress(accounts);
         for (String account : accounts) {
             for (Queue queue : database.call(() -> queues.ofAccount(account))) {
                 for (ConsumerGroup consumerGroup : queue.allConsumerGroups()) {
                     // One query at a time, so that an account with many queues does not crowd out the others.
-                    total += database.count(wait, () -> messages.countInFlight(queue, consumerGroup));
+                    total += database.count(() -> messages.countInFlight(queue, consumerGroup));
                 }
             }
         }
