@@ -6,7 +6,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -27,6 +30,7 @@ final class TarArchives {
     static void unpack(InputStream archive, Path directory) throws IOException {
         Path target = directory.toRealPath();
         Map<Path, Path> links = new LinkedHashMap<>();
+        Map<Long, List<Path>> executablesBySize = new HashMap<>();
         TarArchiveInputStream tar = new TarArchiveInputStream(archive);
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             Path path = inside(target, target.resolve(entry.getName()).normalize());
@@ -37,8 +41,13 @@ final class TarArchives {
             } else if (isRegularFile(entry)) {
                 createParent(path);
                 Files.copy(tar, path);
+                boolean executable = (entry.getMode() & EXECUTABLE) != 0;
+                if (executable) { // never a cluster's files, which change
+                    linkIfDuplicate(
+                            path, executablesBySize.computeIfAbsent(entry.getSize(), size -> new ArrayList<>()));
+                }
                 // Set explicitly: under a strict umask, PostgreSQL could not read the files if it runs as another user
-                Directories.setPermissions(path, (entry.getMode() & EXECUTABLE) != 0 ? "rwxr-xr-x" : "rw-r--r--");
+                Directories.setPermissions(path, executable ? "rwxr-xr-x" : "rw-r--r--");
             } else {
                 throw new IOException("unexpected kind of tar entry for " + entry.getName());
             }
@@ -65,7 +74,23 @@ final class TarArchives {
         tar.finish();
     }
 
-    /** Links are created last, so that no file is written through a link. */
+    /** The macOS archive has a full copy of each library for each of its names, which doubles its size. */
+    private static void linkIfDuplicate(Path file, List<Path> originals) throws IOException {
+        for (Path original : originals) {
+            if (Files.mismatch(original, file) < 0) {
+                Files.delete(file);
+                try {
+                    Files.createLink(file, original);
+                } catch (IOException | UnsupportedOperationException noHardLinks) {
+                    Files.copy(original, file);
+                }
+                return;
+            }
+        }
+        originals.add(file);
+    }
+
+    /** Symbolic links are created last, so that no file is written through a link. */
     private static void createLinks(Map<Path, Path> links, Path target) throws IOException {
         for (Path link : links.keySet()) {
             createParent(link); // before any link exists, for the same reason

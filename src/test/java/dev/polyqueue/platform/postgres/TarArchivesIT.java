@@ -37,6 +37,22 @@ class TarArchivesIT {
     }
 
     @Test
+    void identicalExecutablesShareTheirSpaceButDataFilesDoNot() throws IOException {
+        Path target = unpack(
+                file("a.dylib", 0755),
+                file("b.1.dylib", 0755),
+                file("b.dylib", 0755),
+                file("b1", 0644),
+                file("b2", 0644));
+
+        assertThat(target.resolve("b.dylib")).hasContent("b").isExecutable();
+        assertThat(Files.isSameFile(target.resolve("b.dylib"), target.resolve("b.1.dylib")))
+                .isTrue();
+        Files.writeString(target.resolve("b1"), "changed");
+        assertThat(target.resolve("b2")).hasContent("b");
+    }
+
+    @Test
     void aNameOutsideTheTargetIsRefused() {
         assertThatIOException()
                 .isThrownBy(() -> unpack(new TarArchiveEntry("../escaped")))
@@ -64,6 +80,14 @@ class TarArchivesIT {
                 .withMessageContaining("unexpected kind");
     }
 
+    /** A file that holds the first letter of its name. */
+    private static TarArchiveEntry file(String name, int mode) {
+        TarArchiveEntry file = new TarArchiveEntry(name);
+        file.setMode(mode);
+        file.setSize(1);
+        return file;
+    }
+
     private static TarArchiveEntry link(String name, String to) {
         TarArchiveEntry link = new TarArchiveEntry(name, TarConstants.LF_SYMLINK);
         link.setLinkName(to);
@@ -75,6 +99,9 @@ class TarArchivesIT {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
             for (TarArchiveEntry entry : entries) {
                 tar.putArchiveEntry(entry);
+                if (entry.getSize() > 0) {
+                    tar.write(entry.getName().charAt(0));
+                }
                 tar.closeArchiveEntry();
             }
         }
