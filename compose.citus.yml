@@ -16,7 +16,7 @@ x-citus: &citus
     test: ["CMD-SHELL", "pg_isready -h 127.0.0.1 -U polyqueue -d polyqueue"]
     interval: 2s
     timeout: 5s
-    retries: 30
+    retries: 450 # 15 minutes, because "up" fails if a slow start uses them all
 
 x-polyqueue: &polyqueue
   image: polyqueue

@@ -14,7 +14,7 @@ services:
       test: ["CMD-SHELL", "pg_isready -h 127.0.0.1 -U polyqueue -d polyqueue"]
       interval: 2s
       timeout: 5s
-      retries: 30
+      retries: 450 # 15 minutes, because "up" fails if a slow start uses them all
 
   polyqueue:
     build: {context: ., target: default}
