@@ -46,6 +46,8 @@ FROM server AS training
 RUN install -d -o polyqueue -g polyqueue /opt/training
 COPY --from=scripts /docker/train.sh /usr/local/bin/
 USER 10001:10001
+# The image works without them, so a failed training is only a warning. Our own checks and releases set this to true
+ARG REQUIRE_TRAINING=false
 RUN train.sh /opt/polyqueue/polyqueue.jar /opt/training
 
 FROM server AS common
@@ -78,9 +80,9 @@ ENV POLYQUEUE_TLS_HEALTH_PORT=9323
 VOLUME /var/lib/polyqueue
 EXPOSE 9324 9325 4566
 STOPSIGNAL SIGTERM
-# Uses only the shell, which starts in milliseconds. The start period leaves time for init scripts. An elasticmq.conf
-# can move the main port
-HEALTHCHECK --interval=5s --timeout=30s --start-period=5m --retries=6 CMD ["bash", "-c", \
+# Uses only the shell, which starts in milliseconds. The start period leaves time for init scripts and slow
+# machines. An elasticmq.conf can move the main port
+HEALTHCHECK --interval=5s --timeout=30s --start-period=15m --retries=6 CMD ["bash", "-c", \
   "ready() { exec 3<>/dev/tcp/127.0.0.1/$1 && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r status <&3 && [[ $status == *' 200'* ]]; }; ready ${MANAGEMENT_SERVER_PORT:-${SERVER_PORT:-${POLYQUEUE_PORT:-9324}}} || ready ${POLYQUEUE_ADDITIONAL_PORTS%%,*} || ready $POLYQUEUE_TLS_HEALTH_PORT"]
 ENTRYPOINT ["/usr/local/bin/docker-entrypoint.sh"]
 

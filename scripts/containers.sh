@@ -79,7 +79,7 @@ copy_checkout() {
 
 build() {
   DOCKER_BUILDKIT=${DOCKER_BUILDKIT:-1} docker build --build-arg "REVISION=$(git rev-parse HEAD 2>/dev/null || echo unknown)" \
-    --build-arg VERSION="$version" "$@" "$checkout"
+    --build-arg VERSION="$version" --build-arg REQUIRE_TRAINING=true "$@" "$checkout"
 }
 
 # By Docker's plug-in and by the separate program, whichever are installed

@@ -167,7 +167,7 @@ jobs:
       - run: docker compose -f compose.embedded.yml down --volumes
       - name: The image with the AWS CLI
         run: |
-          docker build --target awscli --tag polyqueue-awscli .
+          docker build --build-arg REQUIRE_TRAINING=true --target awscli --tag polyqueue-awscli .
           docker run --detach --name awscli polyqueue-awscli
           timeout 180 sh -c 'until docker logs awscli | grep -qx "Ready\."; do sleep 1; done'
           docker exec awscli awslocal sqs create-queue --queue-name orders

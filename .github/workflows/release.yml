@@ -152,6 +152,7 @@ jobs:
           platforms: linux/${{ matrix.processor }}
           build-args: |
             VERSION=${{ needs.check.outputs.version }}
+            REQUIRE_TRAINING=true
             REVISION=${{ github.sha }}
             SOURCE=${{ github.server_url }}/${{ github.repository }}
           provenance: mode=max

@@ -316,7 +316,8 @@ final class Starts implements Callable<Integer> {
                 image.resolve("docker-entrypoint.sh"),
                 StandardCopyOption.COPY_ATTRIBUTES);
         String train = checkout.resolve("docker/train.sh").toString();
-        run(onImageJava(cache(), List.of(train, image.resolve("polyqueue.jar").toString(), image.toString())));
+        String extracted = image.resolve("polyqueue.jar").toString();
+        run(onImageJava(cache(), List.of("env", "REQUIRE_TRAINING=true", train, extracted, image.toString())));
     }
 
     private void measureServer(String name, Start start) throws Exception {
