@@ -46,7 +46,7 @@ public final class PolyqueueContainer extends GenericContainer<PolyqueueContaine
 
     private static final DockerImageName IMAGE = DockerImageName.parse("polyqueue");
     private static final int PORT = 9324;
-    private static final Duration MAX_START = Duration.ofMinutes(3);
+    private static final Duration MAX_START = Duration.ofMinutes(5);
     private static final String QUEUES = "POLYQUEUE_QUEUES";
     private static final String VOLUME = "/var/lib/polyqueue";
 
