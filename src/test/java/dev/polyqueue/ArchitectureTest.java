@@ -166,7 +166,7 @@ class ArchitectureTest {
                     + "|database\\.ConnectionPooler" // examines how the driver prepares statements
                     + "|cluster\\.PostgresWakeupNotifier" // LISTEN needs the driver's own connection
                     + "|postgres\\.Cluster" // sets a password, and Spring would log and quote the statement
-                    + ")"))))
+                    + ")|.*\\.ShardHoldingTemplate")))) // lies beneath JdbcClient too
             .should()
             .dependOnClassesThat(assignableTo(Statement.class)
                     .or(assignableTo(JdbcOperations.class))

@@ -235,7 +235,15 @@ class FairQueueCostIT {
 
     private Cost claim(int limit, long visibleSince) {
         ClaimRequest request = new ClaimRequest(
-                queue, queue.primary(), null, false, new int[] {limit}, Receive.ANY_SIZE, HOUR, visibleSince);
+                queue,
+                queue.primary(),
+                null,
+                false,
+                new int[] {limit},
+                Receive.ANY_SIZE,
+                HOUR,
+                visibleSince,
+                ClaimRequest.ANY_RECEIVES);
         return EngineFixture.get(server.bean("shortTransactions", TransactionExecutor.class)
                 .submit(() -> {
                     long[] before = read();

@@ -1,14 +1,10 @@
 package dev.polyqueue.engine;
 
+import static dev.polyqueue.engine.EngineSql.ALL_SHARDS;
+import static dev.polyqueue.engine.EngineSql.STATEMENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import com.tngtech.archunit.core.domain.JavaField;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import dev.polyqueue.engine.citus.CitusSql;
-import dev.polyqueue.engine.citus.ShardRunner;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.PostgresChoice;
@@ -16,7 +12,6 @@ import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
 import dev.polyqueue.testing.TestServer;
-import java.lang.reflect.Field;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -27,10 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,7 +33,6 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * How PostgreSQL executes the statements on messages. A request must cost the same however many messages there are, so
@@ -71,20 +63,12 @@ class PlansIT {
 
     private static final Pattern PARAMETER = Pattern.compile("(?<!:|\\[\\[):([a-zA-Z]+)");
 
-    /** Statements with positional parameters do not touch messages. */
-    private static final Pattern STATEMENT = Pattern.compile("(?s)(SELECT|WITH|INSERT|UPDATE|DELETE)\\b(?!.*\\?)");
-
     /** Statements that are asked to count or list everything. */
     private static final Set<String> READ_ALL = Set.of("PushRepository.COUNT", "FifoTopicRepository.SEQUENCES");
 
-    /** Statements that Citus runs on all shards. None of them may be on the path of a message. */
-    private static final Set<String> ALL_SHARDS =
-            Set.of("PushRepository.COUNT", "PushRepository.NEXT_TOPIC", "FifoTopicRepository.SEQUENCES");
-
     /** A node of a plan, with its conditions. */
-    private static final Pattern SCAN_OF_MESSAGES = Pattern.compile("Scan.* on "
-            + "(active_consumer_group|delivery|moved_delivery|payload|fifo_\\w+|receive_attempt|publication|push|topic_\\w+)\\b.*"
-            + "(\\n *(Disabled|Index Cond|TID Cond|Filter): .*)*");
+    private static final Pattern SCAN_OF_MESSAGES = Pattern.compile(
+            "Scan.* on " + EngineSql.DISTRIBUTED_TABLE + ".*" + "(\\n *(Disabled|Index Cond|TID Cond|Filter): .*)*");
 
     private static final Pattern DISTRIBUTION_COLUMN = Pattern.compile("\\b(queue_id|topic_id) = \\$\\d");
 
@@ -191,19 +175,6 @@ class PlansIT {
             Map.entry("MessageMaintenanceRepository.SETTLED_PAYLOADS", List.of("delivery_shared", "id =")),
             Map.entry("PushRepository.LEASE", List.of("push_due", "topic_id = subscription_id = due_at")));
 
-    private static final Map<String, Field> STATEMENTS = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.polyqueue.engine").stream()
-                    .filter(type -> !type.isEquivalentTo(ShardRunner.class)) // reads the catalog of Citus
-                    .flatMap(type -> type.getFields().stream())
-                    .filter(field -> field.getRawType().isEquivalentTo(String.class)
-                            && field.getModifiers().contains(JavaModifier.STATIC))
-                    .filter(field -> !field.getOwner().isEquivalentTo(CitusSql.class)) // has only fragments
-                    .map(JavaField::reflect)
-                    .filter(field -> STATEMENT.matcher(text(field)).lookingAt())
-                    .collect(Collectors.toMap(
-                            field -> field.getDeclaringClass().getSimpleName() + "." + field.getName(),
-                            Function.identity()));
-
     static Set<String> statements() {
         return STATEMENTS.keySet();
     }
@@ -251,7 +222,7 @@ class PlansIT {
     @MethodSource("statements")
     void citusRunsAStatementForOneQueueAsOneTask(String statement) throws SQLException {
         CitusCluster.get();
-        for (String text : text(STATEMENTS.get(statement)).split(";\n")) {
+        for (String text : STATEMENTS.get(statement).split(";\n")) {
             String plan = explainForOneQueue(text);
             if (HOT.containsKey(statement)) {
                 assertThat(plan).containsOnlyOnce("Task Count: ").contains("Task Count: 1\n");
@@ -292,9 +263,8 @@ class PlansIT {
                 database.user(),
                 database.password())) {
             JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-            STATEMENTS.forEach((name, field) -> {
-                jdbc.execute("DEALLOCATE ALL; PREPARE statement AS "
-                        + numbered(text(field).split(";\n")[0]));
+            STATEMENTS.forEach((name, text) -> {
+                jdbc.execute("DEALLOCATE ALL; PREPARE statement AS " + numbered(text.split(";\n")[0]));
                 columns.put(
                         name,
                         jdbc.queryForObject(
@@ -312,7 +282,7 @@ class PlansIT {
     private static String plan(String statement) throws Exception {
         assumeFalse(PostgresChoice.isCitus(), "Citus makes no plan without the values of the parameters");
         StringBuilder plans = new StringBuilder();
-        for (String text : text(STATEMENTS.get(statement)).split(";\n")) {
+        for (String text : STATEMENTS.get(statement).split(";\n")) {
             plans.append(explain(text));
         }
         return plans.toString();
@@ -379,10 +349,5 @@ class PlansIT {
             }
         }
         return connection;
-    }
-
-    private static String text(Field field) {
-        ReflectionUtils.makeAccessible(field);
-        return String.valueOf(ReflectionUtils.getField(field, null));
     }
 }

@@ -97,13 +97,12 @@ class CitusWorkerIT {
     void queuesOnOtherWorkersKeepWorkingAndTheServerMovesToAnotherNode(boolean killed) throws SQLException {
         try (Node direct =
                 Node.start(database, "polyqueue.database.nodes=" + CitusCluster.addresses(List.of(first, second)))) {
-            SqsQueue onFirst = sqsQueue(first).through(direct.sqs()).send("before");
-            SqsQueue onSecond = sqsQueue(second).through(direct.sqs()).send("before");
-            String writer = "application_name = 'polyqueue'";
-            boolean usesFirst = !Sql.backends(on(first), writer).isEmpty();
-            SqsQueue lost = usesFirst ? onFirst : onSecond;
-            SqsQueue spared = usesFirst ? onSecond : onFirst;
-            TestDatabase victim = on(usesFirst ? first : second);
+            SqsQueue lost = sqsQueue(first).through(direct.sqs()).send("before");
+            SqsQueue spared = sqsQueue(second).through(direct.sqs());
+            SqsQueue deadLetters = sqsQueue(first).through(direct.sqs());
+            exhaustOneMessage(spared, deadLetters);
+            spared.send("before");
+            TestDatabase victim = on(first);
 
             try (HaltedNode halted = killed ? HaltedNode.kill(victim) : HaltedNode.freeze(victim)) {
                 await("the server to notice").until(() -> direct.admin().metric("polyqueue_database_available") == 0);
@@ -111,6 +110,7 @@ class CitusWorkerIT {
                         .ignoreException(SqsException.class)
                         .until(spared::receive, messages -> !messages.isEmpty())
                         .get(0);
+                assertThat(before.body()).isEqualTo("before");
                 spared.delete(before);
                 for (int i = 0; i < 20; i++) {
                     CompletableFuture<?> refused = Background.run(() -> assertThatExceptionOfType(SqsException.class)
@@ -129,6 +129,8 @@ class CitusWorkerIT {
             assertThat(Clients.receiveAfterOutage(direct.sqs(), lost.url(), 600, 1))
                     .extracting(Message::body)
                     .containsExactly("before");
+            await().ignoreException(SqsException.class)
+                    .until(() -> spared.receive().isEmpty() && deadLetters.size() == 1);
         }
     }
 

@@ -26,18 +26,21 @@ public final class CitusSql {
     private static final String IN_SHARD = "(:anyQueue OR %s = :queueId OR %s = ANY (:queueIds))";
 
     /**
-     * <code>${holdShard}</code>: a deletion that matches no row, but makes Citus treat the transaction as a writer of
-     * the shard.
-     *
-     * <p>It goes before a {@code SELECT} that takes the transaction's first row lock on a queue. Otherwise Citus could
-     * move the shard to another node without waiting for the transaction, and leave the lock behind. It is also needed
-     * between reading a queue and an {@code INSERT ... SELECT} into it from another shard, which Citus would not count
-     * as a write when it commits.
+     * Holds a shard: this deletion matches no row, but Citus now treats the transaction as a writer of the shard, and
+     * waits for it before moving the shard to another node.
      */
-    private static final String HOLD_SHARD = """
-            WITH held AS (
-              DELETE FROM active_consumer_group
-              WHERE queue_id = :queueId AND consumer_group_id = 0 AND queue_version < 0)""";
+    static final String HOLD =
+            "DELETE FROM active_consumer_group WHERE queue_id = :queueId AND consumer_group_id = 0 AND queue_version < 0";
+
+    /**
+     * <code>${holdShard}</code>: makes a {@code SELECT} {@linkplain #HOLD hold} its shard. In the writer's batches,
+     * that only saves a round trip, because {@link ShardHoldingTemplate} holds every shard.
+     *
+     * <p>Other transactions need it for their first row lock on a queue, which a move would leave behind. They also
+     * need it between reading a queue and an {@code INSERT ... SELECT} into it from another shard, which Citus would
+     * not count as a write when it commits.
+     */
+    private static final String HOLD_SHARD = "WITH held AS (" + HOLD + ")";
 
     public static final SqlFragments FRAGMENTS =
             new SqlFragments(Map.of("inPartition", IN_PARTITION, "inShard", IN_SHARD, "holdShard", HOLD_SHARD));

@@ -146,7 +146,8 @@ final class LateMessages {
                 new int[] {1},
                 request.maxBytes(),
                 HIDDEN.toMillis(),
-                request.visibleSince());
+                request.visibleSince(),
+                ClaimRequest.ANY_RECEIVES);
     }
 
     private static boolean isEmpty(List<List<Delivery>> deliveriesByReceiver) {

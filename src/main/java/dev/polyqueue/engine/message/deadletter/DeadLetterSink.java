@@ -13,6 +13,9 @@ public interface DeadLetterSink {
     @Nullable
     DeadLetterRoute route(Queue queue, ConsumerGroup consumerGroup);
 
+    /** Returns false while the route's target is on a Citus worker that is down. Its dead letters must then wait. */
+    boolean isOpen(DeadLetterRoute route);
+
     /**
      * Moves all the messages or none, in the caller's transaction, and never waits for the target's lock. The caller
      * must have locked the messages, or in a FIFO queue their message groups, whose heads it must then update.

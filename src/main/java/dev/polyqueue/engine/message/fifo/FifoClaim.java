@@ -11,6 +11,7 @@ import dev.polyqueue.engine.message.fifo.MessageGroupRepository.NewHead;
 import dev.polyqueue.engine.message.fifo.MessageGroupRepository.Ready;
 import dev.polyqueue.engine.message.store.ClaimRequest;
 import dev.polyqueue.engine.message.store.ClaimResult;
+import dev.polyqueue.engine.message.store.WatermarkCache;
 import dev.polyqueue.engine.message.store.WatermarkCache.Scan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,15 +55,17 @@ final class FifoClaim {
         this.deliveries = deliveries;
         this.messageGroups = messageGroups;
         this.deadLetters = deadLetters;
-        this.request = request;
         this.now = now;
         this.hiddenUntil = now + request.visibilityTimeoutMillis();
         this.maxBytes = maxBytes;
         this.maxMessageBytes = maxMessageBytes;
         this.route = deadLetters.route(request.queue(), request.consumerGroup());
+        this.request = route == null || deadLetters.isOpen(route) ? request : request.skippingExhausted(route);
+        this.targetBusy = this.request != request;
     }
 
-    ClaimResult run(Scan scan) {
+    ClaimResult run(WatermarkCache watermarks) {
+        Scan scan = watermarks.begin(request, Buckets.DEFAULT);
         List<Ready> ready = messageGroups.lockReady(request, scan, now, Math.min(MAX_MESSAGE_GROUPS, request.total()));
         if (ready.isEmpty()) {
             scan.foundNothing(now);

@@ -1,7 +1,6 @@
 package dev.polyqueue.engine.message.fifo;
 
 import dev.polyqueue.engine.QueueChangedException;
-import dev.polyqueue.engine.message.Buckets;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.Receipt;
 import dev.polyqueue.engine.message.ReceiptRule;
@@ -167,6 +166,6 @@ public class FifoMessageProcessor {
     /** @param maxBytes the most bytes of bodies and attributes to read */
     public ClaimResult claim(ClaimRequest request, long now, long maxBytes) {
         return new FifoClaim(deliveries, messageGroups, deadLetters, request, now, maxBytes, maxMessageBytes)
-                .run(watermarks.begin(request, Buckets.DEFAULT));
+                .run(watermarks);
     }
 }

@@ -111,18 +111,23 @@ public class MessageGroupRepository {
      * Other claims skip these groups, so two servers never receive from the same one. Before the commit, the claim
      * moves {@code ready_at} to the end of the visibility timeout.
      *
-     * <p>The scan starts at the watermark. It finds nothing in a consumer group that was purged or deleted.
+     * <p>The scan starts at the watermark. It finds nothing in a consumer group that was purged or deleted. While the
+     * dead-letter queue cannot be reached, it skips the groups whose first message is exhausted.
      */
     private static final String LOCK_READY = MessageSql.expand("""
             ${holdShard}
-            SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group
+            SELECT message_group, version, ready_at, first_sequence FROM fifo_message_group AS ready
             WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
               AND (ready_at, first_sequence) >= (:startReadyAt, :startSequence)
               AND ready_at <= :now AND ${hasMessages(ready_at)}
               AND EXISTS (SELECT 1 FROM active_consumer_group
                           WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId)
+              AND (:maxReceives = ${anyReceives} OR :maxReceives > coalesce((
+                SELECT receive_count - previous_receives FROM fifo_delivery
+                WHERE queue_id = :queueId AND consumer_group_id = :consumerGroupId
+                  AND message_group = ready.message_group AND sequence = ready.first_sequence), 0))
             ORDER BY ready_at, first_sequence LIMIT :limit FOR UPDATE SKIP LOCKED
-            """);
+            """, Map.of("anyReceives", ClaimRequest.ANY_RECEIVES));
 
     /**
      * Stores the first message of locked message groups. The caller passes the version that it has locked, so an
@@ -300,6 +305,7 @@ public class MessageGroupRepository {
                 .param("consumerGroupId", consumerGroupId)
                 .param("startReadyAt", scan.startVisibleAt())
                 .param("startSequence", scan.startId())
+                .param("maxReceives", request.maxReceives())
                 .param("now", now)
                 .param("limit", limit)
                 .query((row, n) -> new Ready(

@@ -263,7 +263,8 @@ final class WaitList {
                 chosen.stream().mapToInt(receiver -> receiver.request.limit()).toArray(),
                 first.maxBytes(),
                 first.visibilityTimeoutMillis(),
-                since);
+                since,
+                ClaimRequest.ANY_RECEIVES);
     }
 
     private static boolean canJoin(Receive request, Receive first, int total) {

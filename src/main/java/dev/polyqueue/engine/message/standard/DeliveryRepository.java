@@ -96,7 +96,7 @@ public class DeliveryRepository {
      * <p>The rest of the statement adds these things:
      *
      * <ul>
-     *   <li>It serves all claims of a batch. Each claim is a row of {@code search}, built from the eight arrays.
+     *   <li>It serves all claims of a batch. Each claim is a row of {@code search}, built from the nine arrays.
      *   <li>A claim reads its buckets one after another, until it has enough rows. The buckets of all claims are in the
      *       array {@code :bucket}; a claim owns the {@code scans} elements that end at {@code last_scan}.
      *   <li>Each bucket is read from its watermark ({@code :startVisibleAt}, {@code :startId}), to skip the index
@@ -105,14 +105,16 @@ public class DeliveryRepository {
      *       {@code delivery_released}.
      *   <li>It returns the size of each message but not its content, so that the claim can keep to the memory budget.
      *       Messages that are too large for this server are skipped.
+     *   <li>It skips exhausted messages while their dead-letter queue cannot be reached.
      *   <li>It finds nothing in a consumer group that is no longer active, because it was purged or deleted.
      * </ul>
      */
     private static final String LOCK_VISIBLE = MessageSql.expand("""
             SELECT found.*, search.number
             FROM unnest(:queueIds::int8[], :consumerGroupId::int4[], :channel::text[], :releases::bool[], :now::int8[],
-                        :wanted::int4[], :lastScan::int4[], :scans::int4[]) WITH ORDINALITY
-                 AS search(queue_id, consumer_group_id, channel, releases, now, wanted, last_scan, scans, number)
+                        :wanted::int4[], :lastScan::int4[], :scans::int4[], :maxReceives::int4[]) WITH ORDINALITY
+                 AS search(queue_id, consumer_group_id, channel, releases, now, wanted, last_scan, scans, max_receives,
+                           number)
             CROSS JOIN LATERAL (
               SELECT visible.*
               FROM generate_series(search.last_scan - search.scans + 1, search.last_scan) AS scan
@@ -130,6 +132,7 @@ public class DeliveryRepository {
                     (:startId::int8[])[scan])
                   AND visible_at <= search.now AND (search.channel IS NULL OR channel = search.channel)
                   AND coalesce(${bytesOf(delivery)}, ${payloadBytes}, 0) <= :maxMessageBytes
+                  AND receive_count - previous_receives < search.max_receives
                 ORDER BY visible_at, id LIMIT search.wanted FOR UPDATE SKIP LOCKED) AS visible
               WHERE EXISTS (
                 SELECT 1 FROM active_consumer_group
@@ -390,6 +393,9 @@ public class DeliveryRepository {
                     .param("wanted", ints(searches, BucketSearch::limit))
                     .param("lastScan", lastScans)
                     .param("scans", scanCounts)
+                    .param(
+                            "maxReceives",
+                            ints(searches, search -> search.request().maxReceives()))
                     .param("maxMessageBytes", maxMessageBytes)
                     .param("bucket", ints(scans, Scan::bucket))
                     .param("startVisibleAt", longs(scans, Scan::startVisibleAt))
@@ -402,7 +408,7 @@ public class DeliveryRepository {
         return locked;
     }
 
-    /** Hides locked deliveries and returns them. {@link StandardClaim#deliver} explains why some may be missing. */
+    /** Hides locked deliveries and returns them. */
     Map<DeliveryId, DeliveryRow> claim(List<SelectedDelivery> all) {
         Map<DeliveryId, DeliveryRow> claimed = new HashMap<>();
         List<DeliveryKey> receivedAgain = new ArrayList<>();

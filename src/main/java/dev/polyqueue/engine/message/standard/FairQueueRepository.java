@@ -88,7 +88,7 @@ class FairQueueRepository {
                 SELECT visible_at, id FROM delivery
                 WHERE queue_id = :queueId AND consumer_group_id + 0 = :consumerGroupId AND bucket = start.bucket
                   AND visible_at / ${minute} = used.minute AND message_group_hash BETWEEN wanted.low AND wanted.high
-                  AND visible_at BETWEEN start.visible_at AND :now
+                  AND visible_at BETWEEN start.visible_at AND :now AND receive_count - previous_receives < :maxReceives
                 ORDER BY message_group_hash, visible_at, id LIMIT :candidates) AS candidate
               ORDER BY candidate.visible_at, candidate.id) AS next
             CROSS JOIN LATERAL (
@@ -154,6 +154,7 @@ class FairQueueRepository {
                 .param("now", now)
                 .param("candidates", limit + SPARE_CANDIDATES)
                 .param("maxMessageBytes", maxMessageBytes)
+                .param("maxReceives", request.maxReceives())
                 .param("limit", limit)
                 .query((row, n) -> new Found(LockedDelivery.read(request, row), row.getLong("first_visible_at")))
                 .list();

@@ -91,11 +91,11 @@ final class StandardClaim {
         this.fairScheduler = fairScheduler;
         this.watermarks = watermarks;
         this.deadLetters = deadLetters;
-        this.request = request;
         this.bucketing = request.queue().settings().bucketing();
         this.now = now;
         this.budget = budget;
         this.route = deadLetters.route(request.queue(), request.consumerGroup());
+        this.request = route == null || deadLetters.isOpen(route) ? request : request.skippingExhausted(route);
         remainingSearches.add(firstBuckets());
         if (takesAnyChannel(request)) {
             channelBuckets.forEach(bucket -> remainingSearches.add(List.of(bucket)));
@@ -180,20 +180,13 @@ final class StandardClaim {
                 .toList();
     }
 
-    /**
-     * Divides the claimed messages among the receivers of the current search.
-     *
-     * <p>A selected delivery can be missing if Citus has moved the shard and left the lock behind. Another claim then
-     * has it, and the next claim continues.
-     */
+    /** Divides the claimed messages among the receivers of the current search. */
     void deliver(List<SelectedDelivery> selected, Map<DeliveryId, DeliveryRow> rows) {
         List<Delivery> claimed = selected.stream()
-                .map(each -> rows.get(each.key().deliveryId()))
-                .filter(Objects::nonNull)
+                .map(each -> Objects.requireNonNull(rows.get(each.key().deliveryId())))
                 .map(row ->
                         request.delivery(row.message(), row.bucket(), row.receiveCount(), row.firstReceivedAt(), now))
                 .toList();
-        stopped |= claimed.size() < selected.size();
         for (int from = 0; from < claimed.size(); ) {
             int to = Math.min(from + request.limits()[deliveriesByReceiver.size()], claimed.size());
             deliveriesByReceiver.add(List.copyOf(claimed.subList(from, to)));

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxBytes the maximum stored size of all deliveries together, see {@code Receive.maxBytes}
  * @param visibleSince the time, in epoch milliseconds, to which the claim must lower its watermarks, because messages
  *     were committed there after an earlier claim had passed; {@link Long#MAX_VALUE} if there are none
+ * @param maxReceives the claim skips the messages that were received this often from their queue
  */
 public record ClaimRequest(
         Queue queue,
@@ -28,7 +29,11 @@ public record ClaimRequest(
         int[] limits,
         long maxBytes,
         long visibilityTimeoutMillis,
-        long visibleSince) {
+        long visibleSince,
+        int maxReceives) {
+
+    /** The {@link #maxReceives} that skips nothing. */
+    public static final int ANY_RECEIVES = Integer.MAX_VALUE;
 
     /** Returns a copy whose {@link #visibleSince} is no later than the given time. */
     public ClaimRequest since(long time) {
@@ -40,7 +45,22 @@ public record ClaimRequest(
                 limits,
                 maxBytes,
                 visibilityTimeoutMillis,
-                Math.min(time, visibleSince));
+                Math.min(time, visibleSince),
+                maxReceives);
+    }
+
+    /** Returns a copy that skips exhausted messages, so that any number of them can wait for their target. */
+    public ClaimRequest skippingExhausted(DeadLetterRoute route) {
+        return new ClaimRequest(
+                queue,
+                consumerGroup,
+                channel,
+                onlyNew,
+                limits,
+                maxBytes,
+                visibilityTimeoutMillis,
+                visibleSince,
+                route.target().maxReceiveCount());
     }
 
     /** The sum of the limits. */

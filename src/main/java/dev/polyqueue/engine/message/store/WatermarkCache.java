@@ -27,7 +27,7 @@ public class WatermarkCache {
             Pacing.times(50).atLeast(Duration.ofSeconds(1)).atMost(Duration.ofSeconds(10));
     private static final int MAX_RANGES = 100_000;
 
-    private record Range(String account, int consumerGroupId, int bucket, List<?> subset) {}
+    private record Range(String account, int consumerGroupId, int bucket, List<?> subset, int maxReceives) {}
 
     private record Mark(long visibleAt, long id, long fullScanDue) {
 
@@ -63,8 +63,8 @@ public class WatermarkCache {
      * @param subset identifies these rows; equal lists share a watermark
      */
     public Scan begin(ClaimRequest request, int bucket, List<?> subset) {
-        Range range =
-                new Range(request.queue().account(), request.consumerGroup().id(), bucket, subset);
+        Range range = new Range(
+                request.queue().account(), request.consumerGroup().id(), bucket, subset, request.maxReceives());
         // Stored in the mark, because the claim may find enough messages before it reaches this range.
         Mark mark = marks.computeIfPresent(range, (any, known) -> known.notAfter(request.visibleSince()));
         return new Scan(bucket, range, mark == null || System.nanoTime() - mark.fullScanDue >= 0 ? null : mark);

@@ -86,6 +86,11 @@ public class DeadLetterMover implements DeadLetterSink {
         return router.from(queue, consumerGroup);
     }
 
+    @Override
+    public boolean isOpen(DeadLetterRoute route) {
+        return router.isOpen(route);
+    }
+
     /** Moves a route's due messages, at most as many as a claim would, and returns their number. */
     int moveDue(DeadLetterRoute route, long now) {
         try (Reservation readable = memory.reserveForClaims()) {

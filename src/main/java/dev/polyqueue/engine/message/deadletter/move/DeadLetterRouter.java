@@ -94,7 +94,8 @@ class DeadLetterRouter {
                 .flatMap(this::betweenQueues)
                 .filter(route -> ids.contains(route.target().queue().id())
                         && !ids.contains(route.source().id()));
-        return Stream.concat(timed.stream().flatMap(this::own), incoming).toList();
+        return Stream.concat(timed.stream().flatMap(this::own).filter(this::isOpen), incoming)
+                .toList();
     }
 
     /** The timed routes that end in a consumer group. */
@@ -142,10 +143,14 @@ class DeadLetterRouter {
         return route.target().queue().id() == queue.id();
     }
 
-    /** Leaves out the sources on a Citus worker that is down, so that their targets stay in service. */
+    /** Whether neither end is on a Citus worker that is down. Using the route would then stop the other end too. */
+    boolean isOpen(DeadLetterRoute route) {
+        return distribution.isReachable(route.source().id())
+                && distribution.isReachable(route.target().queue().id());
+    }
+
     private Stream<DeadLetterRoute> all(DeadLetterPolicy policy) {
-        return cached(policy).orElseGet(() -> load(policy)).stream()
-                .filter(route -> distribution.isReachable(route.source().id()));
+        return cached(policy).orElseGet(() -> load(policy)).stream().filter(this::isOpen);
     }
 
     @EventListener(DatabaseReplacedEvent.class)

@@ -1,0 +1,124 @@
+package dev.polyqueue.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.polyqueue.engine.citus.AnyNode;
+import dev.polyqueue.engine.message.Receive;
+import dev.polyqueue.engine.message.standard.StandardMessageProcessor;
+import dev.polyqueue.engine.message.store.ClaimBudget;
+import dev.polyqueue.engine.message.store.ClaimRequest;
+import dev.polyqueue.engine.queue.Queue;
+import dev.polyqueue.engine.queue.Queue.QueueKind;
+import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.TransactionRunner;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** A transaction that may run on a Citus worker holds each shard before it reads it. These tests need no Citus. */
+class ShardHoldIT {
+
+    /** Each hold is one scan of this index. */
+    private static final String COUNT_HOLDS =
+            "SELECT pg_stat_get_xact_numscans('active_consumer_group_pkey'::regclass)";
+
+    private static final String WRITTEN_TABLES = """
+            SELECT relname FROM pg_locks JOIN pg_class ON pg_class.oid = relation
+            WHERE pid = pg_backend_pid() AND mode = 'RowExclusiveLock' AND relkind = 'r'
+            """;
+
+    private final TestServer server = TestServer.shared();
+    private final JdbcClient jdbc = server.bean(JdbcClient.class);
+    private final TransactionRunner transactions = server.bean(TransactionRunner.class);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queueId", "topicId", "targetQueueId"})
+    void eachTransactionHoldsEachShardOnceBeforeItsFirstRead(String key) {
+        Supplier<List<Long>> holdsSeenByReads = () -> {
+            long before = holds();
+            return Stream.of(1L, 1L, 2L, 1L)
+                    .map(id -> jdbc.sql(COUNT_HOLDS + " WHERE :" + key + " > 0")
+                                    .param(key, id)
+                                    .query(Long.class)
+                                    .single()
+                            - before)
+                    .toList();
+        };
+
+        AnyNode.run(() -> {
+            assertThat(transactions.call(holdsSeenByReads)).containsExactly(1L, 1L, 2L, 2L);
+            assertThat(transactions.call(holdsSeenByReads)).containsExactly(1L, 1L, 2L, 2L);
+        });
+        assertThat(transactions.call(holdsSeenByReads)).containsOnly(0L);
+    }
+
+    @Test
+    void anEmptyReceiveHoldsItsShardOnAWorkerAndOtherwiseWritesNothing() {
+        EngineFixture engine = EngineFixture.withClock();
+        for (Queue queue : List.of(engine.standard(), engine.channelled(0), engine.mns(QueueKind.STANDARD, null))) {
+            AnyNode.run(() -> assertThat(tablesWrittenByClaim(queue)).containsExactly("active_consumer_group"));
+            assertThat(tablesWrittenByClaim(queue)).isEmpty();
+        }
+    }
+
+    @Test
+    void aWriteNeedsNoSeparateHold() {
+        AnyNode.run(() -> transactions.call(() -> {
+            long before = holds();
+            server.bean(StandardMessageProcessor.class).probe();
+            return assertThat(holds()).isEqualTo(before);
+        }));
+    }
+
+    @Test
+    void aWorkerRunsNoStatementWhoseShardIsUnknown() {
+        assertThatThrownBy(() -> AnyNode.run(
+                        () -> transactions.call(() -> jdbc.sql("SELECT 1 FROM delivery WHERE queue_id = :other")
+                                .param("other", 1)
+                                .query()
+                                .listOfRows())))
+                .hasMessageContaining("needs one of [queueId");
+    }
+
+    @Test
+    void everyStatementOnADistributedTableNamesItsShard() {
+        Pattern table = Pattern.compile("(FROM|JOIN|INTO|UPDATE)\\s+" + EngineSql.DISTRIBUTED_TABLE);
+        Pattern key = Pattern.compile(":(queueId|rowQueueId|topicId)\\b");
+
+        assertThat(EngineSql.STATEMENTS.entrySet().stream()
+                        .filter(statement -> table.matcher(statement.getValue()).find())
+                        .filter(statement -> !key.matcher(statement.getValue()).find())
+                        .map(Map.Entry::getKey))
+                .containsExactlyInAnyOrderElementsOf(EngineSql.ALL_SHARDS);
+    }
+
+    private long holds() {
+        return jdbc.sql(COUNT_HOLDS).query(Long.class).single();
+    }
+
+    private List<String> tablesWrittenByClaim(Queue queue) {
+        ClaimRequest request = new ClaimRequest(
+                queue,
+                queue.primary(),
+                null,
+                false,
+                new int[] {1},
+                Receive.ANY_SIZE,
+                1_000,
+                0,
+                ClaimRequest.ANY_RECEIVES);
+        return transactions.call(() -> {
+            server.bean(StandardMessageProcessor.class)
+                    .claim(List.of(request), server.bean(ClockRegistry.class).times(), new ClaimBudget(Long.MAX_VALUE));
+            return jdbc.sql(WRITTEN_TABLES).query(String.class).list();
+        });
+    }
+}
