@@ -113,7 +113,7 @@ class CitusSetupIT {
                             "port",
                             Integer.toString(
                                     citus.workerOf(admin, queues.get(0).name()).port()));
-            assertThat(node.admin().metrics()).contains("hikaricp_connections_max{pool=\"polyqueue-nodes\"}");
+            assertThat(node.admin().metrics()).contains("hikaricp_connections_max{pool=\"polyqueue-node-1\"}");
             Long rows = admin.jdbc().queryForObject("SELECT count(*) FROM fifo_delivery", Long.class);
             await("the statistics of the workers")
                     .untilAsserted(() -> assertThat(node.admin().get("/server").get("tables"))

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.aliyun.mns.common.ServiceException;
 import dev.polyqueue.api.mns.conformance.TestQueue;
 import dev.polyqueue.api.mns.conformance.TestTopic;
+import dev.polyqueue.engine.message.store.StatementWriter;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.HaltedNode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SqsException;
@@ -103,6 +105,8 @@ class CitusWorkerIT {
             exhaustOneMessage(spared, deadLetters);
             spared.send("before");
             TestDatabase victim = on(first);
+            awaitBatchesOn(first, direct, lost);
+            awaitBatchesOn(second, direct, spared);
 
             try (HaltedNode halted = killed ? HaltedNode.kill(victim) : HaltedNode.freeze(victim)) {
                 await("the server to notice").until(() -> direct.admin().metric("polyqueue_database_available") == 0);
@@ -131,7 +135,25 @@ class CitusWorkerIT {
                     .containsExactly("before");
             await().ignoreException(SqsException.class)
                     .until(() -> spared.receive().isEmpty() && deadLetters.size() == 1);
+            awaitBatchesOn(first, direct, lost);
         }
+    }
+
+    /** Waits until a queue's batches run on the given worker. */
+    private static void awaitBatchesOn(CitusCluster.Node worker, Node through, SqsQueue queue) {
+        String localGroup = "SELECT groupid FROM pg_dist_local_group";
+        long id = database.jdbc().queryForObject("SELECT id FROM queue WHERE name = ?", Long.class, queue.name());
+        JdbcClient jdbc = through.server().bean(JdbcClient.class);
+        StatementWriter writer = through.server().bean(StatementWriter.class);
+        await("batches on the queue's own worker")
+                .until(
+                        () -> writer.write(
+                                        id,
+                                        () -> jdbc.sql(localGroup)
+                                                .query(Integer.class)
+                                                .single())
+                                .join(),
+                        on(worker).jdbc().queryForObject(localGroup, Integer.class)::equals);
     }
 
     @ParameterizedTest

@@ -9,13 +9,18 @@ import java.util.function.Supplier;
  */
 public final class AnyNode {
 
-    private static final ThreadLocal<Boolean> ALLOWED = ThreadLocal.withInitial(() -> false);
+    private static final int COORDINATOR = -1;
+    private static final ThreadLocal<Integer> PREFERRED = ThreadLocal.withInitial(() -> COORDINATOR);
 
     private AnyNode() {}
 
-    /** Lets the transactions that the action begins go to any node. */
-    public static void run(Runnable action) {
-        with(true, () -> {
+    /**
+     * Lets the transactions that the action begins go to any node.
+     *
+     * @param preferred the node to use if it responds, see {@link NodeAffinity}
+     */
+    public static void run(int preferred, Runnable action) {
+        with(preferred, () -> {
             action.run();
             return true;
         });
@@ -23,21 +28,26 @@ public final class AnyNode {
 
     /** Within {@link #run}, lets the transactions that the action begins go to the coordinator. */
     public static <T> T suspend(Supplier<T> action) {
-        return with(false, action);
+        return with(COORDINATOR, action);
     }
 
     /** Whether this thread's transactions may go to any node. */
     public static boolean isAllowed() {
-        return ALLOWED.get();
+        return preferred() != COORDINATOR;
     }
 
-    private static <T> T with(boolean allowed, Supplier<T> action) {
-        boolean before = ALLOWED.get();
-        ALLOWED.set(allowed);
+    /** The node that was passed to {@link #run}; negative unless any node {@link #isAllowed}. */
+    public static int preferred() {
+        return PREFERRED.get();
+    }
+
+    private static <T> T with(int node, Supplier<T> action) {
+        int before = PREFERRED.get();
+        PREFERRED.set(node);
         try {
             return action.get();
         } finally {
-            ALLOWED.set(before);
+            PREFERRED.set(before);
         }
     }
 }

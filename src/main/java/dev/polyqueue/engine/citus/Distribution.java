@@ -44,9 +44,9 @@ public final class Distribution {
     }
 
     /** Runs a transaction that uses only distributed tables. On Citus, it may go to {@link AnyNode}. */
-    public void onAnyNode(Runnable transaction) {
+    public void onAnyNode(int preferred, Runnable transaction) {
         if (citus) {
-            AnyNode.run(transaction);
+            AnyNode.run(preferred, transaction);
         } else {
             transaction.run();
         }

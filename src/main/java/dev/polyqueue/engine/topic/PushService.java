@@ -56,7 +56,8 @@ class PushService implements MeterBinder, AutoCloseable {
         this.repository = repository;
         this.service = service;
         this.messages = messages;
-        this.batches = new BatchExecutor<>("push", 1, timeouts, distribution::isReachable, service::execute);
+        this.batches =
+                new BatchExecutor<>("push", 1, topicId -> 0, timeouts, distribution::isReachable, service::execute);
         this.shortTransactions = shortTransactions;
         this.memory = memory;
     }

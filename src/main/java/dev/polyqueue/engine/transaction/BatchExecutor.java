@@ -10,15 +10,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -48,6 +52,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
     private final Consumer<Batch<J>> transaction;
     private final DatabaseTimeouts timeouts;
     private final LongPredicate reachable;
+    private final LongToIntFunction preferredWriter;
     private final List<Writer> writers = new ArrayList<>();
     private final Retrier retrier;
 
@@ -57,25 +62,31 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
     /** The waiting jobs of the keys that are set aside, in the order in which the keys get their turn. */
     private final Map<Long, Deque<J>> setAside = new LinkedHashMap<>();
 
+    /** Each key's latest job that a writer has not finished. New jobs follow it, whichever writer is preferred now. */
+    private final Map<Long, J> latest = new HashMap<>();
+
     private volatile boolean closed;
 
     /**
      * @param name for threads and metrics
      * @param writerCount the number of batches that can run at once; those of one key never do
+     * @param preferredWriter the index of the writer for a key. If it changes, the key moves after its next batch
      * @param reachable whether the rows of a key can be reached. If not, its jobs fail without a transaction
      * @param transaction runs a batch in one transaction, and sets the result of each job
      */
     public BatchExecutor(
             String name,
             int writerCount,
+            LongToIntFunction preferredWriter,
             DatabaseTimeouts timeouts,
             LongPredicate reachable,
             Consumer<Batch<J>> transaction) {
         this.reachable = reachable;
+        this.preferredWriter = preferredWriter;
         this.transaction = transaction;
         this.timeouts = timeouts;
-        for (int i = 1; i <= writerCount; i++) {
-            writers.add(new Writer(name + "-" + i));
+        for (int i = 0; i < writerCount; i++) {
+            writers.add(new Writer(name + "-" + (i + 1), i));
         }
         this.retrier = new Retrier(name + "-retry");
         workers().forEach(worker -> worker.thread.start());
@@ -97,24 +108,26 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         if (closed) {
             return StoreUnavailableException.stopping();
         }
-        Deque<J> aside = setAside.get(job.key());
-        Worker worker = aside == null ? writerOf(job.key()) : retrier;
+        Worker worker = workerOf(job.key());
         if (worker.waitingJobs() >= MAX_WAITING_JOBS) {
             worker.statistics.refused();
             return new OverloadedException();
         }
-        (aside == null ? writerOf(job.key()).waiting : aside).add(job);
-        worker.hasWork.signal();
+        worker.add(job);
         return null;
     }
 
-    /** Returns one key for each writer. No queue or topic has these keys. */
+    /** Returns as many keys as there are writers. No queue or topic has these keys. */
     public List<Long> probeKeys() {
         return LongStream.rangeClosed(-writers.size(), -1).boxed().toList();
     }
 
-    private Writer writerOf(long key) {
-        return writers.get(Math.floorMod(key, writers.size()));
+    private Worker workerOf(long key) {
+        if (setAside.containsKey(key)) {
+            return retrier;
+        }
+        J before = latest.get(key);
+        return writers.get(before == null ? preferredWriter.applyAsInt(key) : before.writer);
     }
 
     private Stream<Worker> workers() {
@@ -156,8 +169,10 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             thread.setDaemon(true);
         }
 
-        /** The queues of its waiting jobs. This and the next three methods require the lock. */
+        /** The queues of its waiting jobs. This and the next four methods require the lock. */
         abstract Collection<Deque<J>> queues();
+
+        abstract void add(J job);
 
         /** Removes the next batch from the waiting jobs; null if there are none. */
         abstract @Nullable Batch<J> nextBatch();
@@ -308,11 +323,21 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
     /** Runs the jobs of many keys together. */
     private final class Writer extends Worker {
 
-        final Deque<J> waiting = new ArrayDeque<>();
+        private final int index;
+        private final Deque<J> waiting = new ArrayDeque<>();
         private final List<Deque<J>> queues = List.of(waiting);
 
-        Writer(String name) {
+        Writer(String name, int index) {
             super(name);
+            this.index = index;
+        }
+
+        @Override
+        void add(J job) {
+            job.writer = index;
+            latest.put(job.key(), job);
+            waiting.add(job);
+            hasWork.signal();
         }
 
         @Override
@@ -328,16 +353,23 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
         @Override
         void finish(Batch<J> batch, List<J> again, boolean lockConflict) {
-            if (again.isEmpty()) {
-                return;
+            again.forEach(retrier::add);
+            Set<Long> leaving = new HashSet<>();
+            for (J job : batch.jobs()) {
+                long key = job.key();
+                latest.remove(key, job);
+                if (setAside.containsKey(key) || !closed && preferredWriter.applyAsInt(key) != index) {
+                    leaving.add(key);
+                }
             }
-            again.forEach(job -> setAside.computeIfAbsent(job.key(), key -> new ArrayDeque<>())
-                    .add(job));
-            waiting.removeIf(job -> {
-                Deque<J> aside = setAside.get(job.key());
-                return aside != null && aside.add(job);
-            });
-            retrier.hasWork.signal();
+            if (!leaving.isEmpty()) {
+                List<J> moving = waiting.stream()
+                        .filter(job -> leaving.contains(job.key()))
+                        .toList();
+                waiting.removeIf(job -> leaving.contains(job.key()));
+                leaving.forEach(latest::remove);
+                moving.forEach(job -> workerOf(job.key()).add(job));
+            }
         }
     }
 
@@ -346,6 +378,12 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
 
         Retrier(String name) {
             super(name);
+        }
+
+        @Override
+        void add(J job) {
+            setAside.computeIfAbsent(job.key(), key -> new ArrayDeque<>()).add(job);
+            hasWork.signal();
         }
 
         @Override
@@ -377,8 +415,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             if (!queue.isEmpty() && (!again.isEmpty() || queue.element().mustRunAlone || closed)) {
                 setAside.put(key, queue);
             } else {
-                writerOf(key).waiting.addAll(queue);
-                writerOf(key).hasWork.signal();
+                queue.forEach(workerOf(key)::add);
             }
         }
     }

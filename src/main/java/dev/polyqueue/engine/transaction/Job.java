@@ -20,6 +20,9 @@ public abstract class Job<T> {
     /** The time of submission, on the scale of {@link System#nanoTime}. */
     long submittedAt;
 
+    /** The index of the writer whose line it has joined. */
+    int writer;
+
     /** Set after its batch has failed, so that the job that caused the failure fails alone. */
     boolean mustRunAlone;
 
@@ -61,7 +64,8 @@ public abstract class Job<T> {
      */
     protected void afterAttempt() {}
 
-    final long key() {
+    /** The ID of its queue or topic. */
+    public final long key() {
         return key;
     }
 

@@ -1,14 +1,20 @@
 package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.NodeAffinity;
 import dev.polyqueue.engine.transaction.Outage;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
 import dev.polyqueue.platform.database.citus.CitusSetup;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,7 +23,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Detects when another server distributes the tables, and from then on which Citus workers are unreachable. Requests
- * for queues on those workers then fail at once instead of holding up the batches of other queues.
+ * for queues on those workers then fail at once instead of holding up the batches of other queues. Also keeps the
+ * {@link NodeAffinity} up to date.
  */
 @Component
 class CitusWorkerMonitor {
@@ -31,6 +38,12 @@ class CitusWorkerMonitor {
     private final DatabaseMaintenance maintenance;
     private final DatabaseStatus status;
     private final PoolSupervisor pools;
+    private final DatabaseStart start;
+    private final NodeAffinity affinity;
+
+    /** The available nodes' hosts and ports within the cluster, by their index in the settings. */
+    private final Map<Integer, String> addresses = new TreeMap<>();
+
     private volatile List<Answer> unreachable = List.of();
 
     CitusWorkerMonitor(
@@ -40,7 +53,9 @@ class CitusWorkerMonitor {
             Distribution distribution,
             DatabaseMaintenance maintenance,
             DatabaseStatus status,
-            PoolSupervisor pools) {
+            PoolSupervisor pools,
+            DatabaseStart start,
+            NodeAffinity affinity) {
         this.jdbc = jdbc;
         this.citus = citus;
         this.transactions = transactions;
@@ -48,6 +63,8 @@ class CitusWorkerMonitor {
         this.maintenance = maintenance;
         this.status = status;
         this.pools = pools;
+        this.start = start;
+        this.affinity = affinity;
     }
 
     @Scheduled(fixedDelay = 2_000, initialDelay = 2_000)
@@ -65,7 +82,11 @@ class CitusWorkerMonitor {
                 .filter(answer -> !answer.success())
                 .toList();
         List<String> workers = failed.stream().map(Answer::worker).toList();
-        Set<Long> ids = failed.isEmpty() ? Set.of() : transactions.call(() -> citus.storedOn(workers));
+        Map<Long, String> workersById =
+                failed.isEmpty() && affinity.nodes() == 1 ? Map.of() : transactions.call(citus::workersById);
+        Set<Long> ids = workersById.keySet().stream()
+                .filter(id -> workers.contains(workersById.get(id)))
+                .collect(Collectors.toSet());
         boolean newlyUnreachable =
                 !unreachable.stream().map(Answer::worker).toList().containsAll(workers);
         distribution.setUnreachable(ids);
@@ -77,6 +98,33 @@ class CitusWorkerMonitor {
             status.workerFailed(
                     Outage.WORKER_UNREACHABLE, new SQLException(failed.get(0).result()));
         }
+        if (affinity.nodes() > 1) {
+            identifyNodes(workers);
+            updateAffinity(workersById);
+        }
+    }
+
+    /** Asks again after an outage, because a failover can change a node's address. */
+    private void identifyNodes(List<String> failedWorkers) {
+        Set<Integer> known = Set.copyOf(addresses.keySet());
+        IntStream.range(0, affinity.nodes())
+                .filter(node -> !known.contains(node))
+                .forEach(node -> CitusSetup.identify(start.nodes().get(node), start.database()::connectToNode)
+                        .ifPresent(address -> addresses.put(node, address)));
+        addresses.values().removeAll(failedWorkers);
+        if (!known.containsAll(addresses.keySet())) {
+            pools.renewConnections(); // those that have failed over return to their node
+        }
+    }
+
+    private void updateAffinity(Map<Long, String> workersById) {
+        Map<Long, Integer> nodesById = new HashMap<>();
+        addresses.forEach((node, address) -> workersById.forEach((id, worker) -> {
+            if (address.equals(worker)) {
+                nodesById.put(id, node);
+            }
+        }));
+        affinity.update(List.copyOf(addresses.keySet()), nodesById);
     }
 
     /** Throws unless each worker can store messages. */

@@ -25,8 +25,8 @@ record Database(
     /** Long enough for a database that is very busy. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Driver parameters that pick a random host, with short timeouts that leave time to try the next one. */
-    private static final String ANY_HOST = "loadBalanceHosts=true&connectTimeout=2&sslResponseTimeout=2000";
+    /** Driver parameters that try the hosts in order, with short timeouts that leave time for the next one. */
+    private static final String FAILOVER = "loadBalanceHosts=false&connectTimeout=2&sslResponseTimeout=2000";
 
     Database(String jdbcUrl, @Nullable String user, @Nullable String password) {
         this(jdbcUrl, user, password, Map.of());
@@ -62,7 +62,7 @@ record Database(
     }
 
     /**
-     * Returns the same database and credentials on other hosts. Each connection picks a reachable host at random.
+     * Returns the same database and credentials on other hosts. Each connection goes to the first that responds.
      *
      * @throws DatabaseSetupException if an entry is not a host with an optional port
      */
@@ -76,12 +76,16 @@ record Database(
         }
         String start = DatabaseUrl.JDBC + "//";
         String url = start + String.join(",", hosts) + jdbcUrl.substring(jdbcUrl.indexOf('/', start.length()));
-        return new Database(url + (url.contains("?") ? "&" : "?") + ANY_HOST, user, password, properties);
+        return new Database(url + (url.contains("?") ? "&" : "?") + FAILOVER, user, password, properties);
     }
 
     /** Opens a connection outside the connection pool, for the statements at startup. */
     Connection connect() throws SQLException {
         return connect(APPLICATION_NAME, STARTUP_TIMEOUT);
+    }
+
+    Connection connectToNode(String node, Duration timeout) throws SQLException {
+        return at(List.of(node)).connect(APPLICATION_NAME, timeout);
     }
 
     /** @param timeout how long to wait for the login and for each response */

@@ -2,6 +2,7 @@ package dev.polyqueue.platform.database;
 
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.NodeAffinity;
 import dev.polyqueue.engine.concurrent.WorkerPool;
 import dev.polyqueue.engine.message.store.MessageStore;
 import dev.polyqueue.engine.transaction.Batch;
@@ -52,8 +53,14 @@ class DatabaseConfiguration {
     }
 
     @Bean
+    NodeAffinity nodeAffinity(DatabaseStart start) {
+        return new NodeAffinity(start.nodes().size());
+    }
+
+    @Bean
     DatabaseStatus databaseStatus(
             PoolSupervisor pool,
+            NodeAffinity affinity,
             ObjectProvider<DatabaseMaintenance> maintenance,
             ObjectProvider<CitusWorkerMonitor> workers) {
         return new DatabaseStatus(
@@ -63,7 +70,9 @@ class DatabaseConfiguration {
                     }
                     maintenance.getObject().tryToStore();
                     if (pool.hasNodes()) {
-                        AnyNode.run(() -> maintenance.getObject().tryToConnect());
+                        AnyNode.run(
+                                affinity.nodeOf(0),
+                                () -> maintenance.getObject().tryToConnect());
                     }
                 },
                 new DatabaseStatus(outage -> workers.getObject().tryWorkers(), null, System::nanoTime),
@@ -77,11 +86,11 @@ class DatabaseConfiguration {
                 .orElse(DiskSpace.UNKNOWN);
     }
 
-    /** Registers the node pool's metrics. Spring Boot does that only for the pool it has configured. */
+    /** Registers the node pools' metrics. Spring Boot does that only for the pool it has configured. */
     @Bean
     @DependsOn("dataSource")
     MeterBinder nodePoolMeters(PoolSupervisor pool) {
-        return pool::measureNodePool;
+        return pool::measureNodePools;
     }
 
     /** Applies {@link TransactionRetry} to every transactional method, except those that a batch executor calls. */

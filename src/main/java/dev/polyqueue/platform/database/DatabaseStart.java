@@ -95,11 +95,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
             checkSearchPath(database, path);
             installationName = path.installationName();
             hasCitus = CitusSetup.isInstalled(connection);
-            CitusSetup.findMistake(
-                            database.display(),
-                            connection,
-                            nodes,
-                            (node, timeout) -> database.at(List.of(node)).connect(Database.APPLICATION_NAME, timeout))
+            CitusSetup.findMistake(database.display(), connection, nodes, database::connectToNode)
                     .ifPresent(mistake -> {
                         throw new DatabaseSetupException(mistake);
                     });
@@ -157,9 +153,9 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
         return hasCitus;
     }
 
-    /** The database as reached through the configured Citus nodes; empty if none are configured. */
-    Optional<Database> nodes() {
-        return nodes.isEmpty() ? Optional.empty() : Optional.of(database().at(nodes));
+    /** The configured Citus nodes, as hosts with optional ports. */
+    List<String> nodes() {
+        return nodes;
     }
 
     /** The disk of the bundled database; empty for an external one. */

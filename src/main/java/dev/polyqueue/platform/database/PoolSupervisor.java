@@ -5,14 +5,17 @@ import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.platform.settings.PolyqueueSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -22,27 +25,30 @@ import org.springframework.stereotype.Component;
 
 /**
  * Wraps Spring Boot's connection pool in a {@link SupervisedDataSource}. If Citus nodes are configured, it adds a
- * second pool with the same settings for the transactions of {@link AnyNode}.
+ * small pool for each of them, for the transactions of {@link AnyNode}.
  */
 @Component
 class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, DisposableBean {
 
+    /** A connection that has failed over returns to its own node after this time, even if nobody saw the outage. */
+    private static final Duration NODE_CONNECTION_LIFETIME = Duration.ofMinutes(5);
+
     // Looked up lazily, because a post-processor is created before settings can be bound
-    private final ObjectProvider<DatabaseTimeouts> timeouts;
+    private final ObjectProvider<PolyqueueSettings> settings;
     private final ObjectProvider<DatabaseStatus> status;
     private final ObjectProvider<DatabaseStart> start;
     private final ObjectProvider<Distribution> distribution;
     private final ObjectProvider<DatabaseFence> fence;
     private final List<SupervisedDataSource> supervised = new CopyOnWriteArrayList<>();
-    private volatile @Nullable HikariDataSource nodePool;
+    private final List<HikariDataSource> nodePools = new CopyOnWriteArrayList<>();
 
     PoolSupervisor(
-            ObjectProvider<DatabaseTimeouts> timeouts,
+            ObjectProvider<PolyqueueSettings> settings,
             ObjectProvider<DatabaseStatus> status,
             ObjectProvider<DatabaseStart> start,
             ObjectProvider<Distribution> distribution,
             ObjectProvider<DatabaseFence> fence) {
-        this.timeouts = timeouts;
+        this.settings = settings;
         this.status = status;
         this.start = start;
         this.distribution = distribution;
@@ -54,36 +60,45 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         if (!(bean instanceof HikariDataSource pool)) {
             return bean;
         }
-        HikariDataSource nodes =
-                start.getObject().nodes().map(url -> nodePool(pool, url)).orElse(null);
-        nodePool = nodes;
+        Map<Object, Object> nodes = new HashMap<>();
+        for (int node = 0; node < start.getObject().nodes().size(); node++) {
+            nodePools.add(nodePool(pool, node));
+            nodes.put(node, supervise(nodePools.get(node), true));
+        }
         DataSource coordinator = supervise(pool, false);
-        return nodes == null ? coordinator : routing(coordinator, supervise(nodes, true));
+        return nodes.isEmpty() ? coordinator : routing(coordinator, nodes);
     }
 
-    private static HikariDataSource nodePool(HikariDataSource like, Database nodes) {
+    /** Connects to the given node, or to the next one that responds. */
+    private HikariDataSource nodePool(HikariDataSource like, int node) {
+        List<String> hosts = new ArrayList<>(start.getObject().nodes());
+        Collections.rotate(hosts, -node);
         HikariDataSource pool = new HikariDataSource();
         like.copyStateTo(pool);
-        pool.setPoolName(like.getPoolName() + "-nodes");
-        pool.setJdbcUrl(nodes.jdbcUrl());
+        pool.setPoolName(like.getPoolName() + "-node-" + (node + 1));
+        pool.setJdbcUrl(start.getObject().database().at(hosts).jdbcUrl());
+        pool.setMaximumPoolSize(settings.getObject().database().writers() + 1); // one more for retries
+        pool.setMaxLifetime(NODE_CONNECTION_LIFETIME.toMillis());
+        pool.setIdleTimeout(0); // Hikari warns about one that exceeds the lifetime
         pool.setInitializationFailTimeout(-1);
         return pool;
     }
 
-    private static DataSource routing(DataSource coordinator, DataSource nodes) {
+    private static DataSource routing(DataSource coordinator, Map<Object, Object> nodes) {
         AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
             @Override
             protected Object determineCurrentLookupKey() {
-                return AnyNode.isAllowed();
+                return AnyNode.preferred();
             }
         };
-        routing.setTargetDataSources(Map.of(false, coordinator, true, nodes));
+        routing.setTargetDataSources(nodes);
+        routing.setDefaultTargetDataSource(coordinator);
         routing.initialize();
         return routing;
     }
 
     private DataSource supervise(HikariDataSource pool, boolean toWorkers) {
-        DatabaseTimeouts limits = timeouts.getObject();
+        DatabaseTimeouts limits = settings.getObject().database().timeouts();
         addDriverDefaults(pool, limits, start.getObject());
         int version = start.getObject().version();
         Distribution tables = distribution.getObject();
@@ -109,16 +124,13 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         defaults.forEach(pool.getDataSourceProperties()::putIfAbsent);
     }
 
-    /** Whether there is a pool for the Citus nodes besides that for the coordinator. */
+    /** Whether there are pools for the Citus nodes besides that for the coordinator. */
     boolean hasNodes() {
-        return nodePool != null;
+        return !nodePools.isEmpty();
     }
 
-    void measureNodePool(MeterRegistry registry) {
-        HikariDataSource pool = nodePool;
-        if (pool != null) {
-            pool.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(registry));
-        }
+    void measureNodePools(MeterRegistry registry) {
+        nodePools.forEach(pool -> pool.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(registry)));
     }
 
     /** Makes the pools replace all connections. */
@@ -143,9 +155,6 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
     @Override
     public void destroy() {
         supervised.forEach(SupervisedDataSource::stopWatchdog);
-        HikariDataSource pool = nodePool;
-        if (pool != null) {
-            pool.close();
-        }
+        nodePools.forEach(HikariDataSource::close);
     }
 }

@@ -101,15 +101,15 @@ public record PolyqueueSettings(
      * @param passwordFile a file that contains the database password. It is read for each new connection, so the
      *     password can change without a restart
      * @param nodes the Citus nodes that handle sends, receives and deletes, such as
-     *     {@code worker-1:5432,worker-2:5432}. Each connection picks one that responds. By default, everything goes
-     *     through the coordinator in the URL
+     *     {@code worker-1:5432,worker-2:5432}. Each queue uses the node that stores it, if that is listed. By default,
+     *     everything goes through the coordinator in the URL
      * @param startupWait how long to wait at startup for the database to respond
      * @param timeout how long a request waits for the database. A connection that does not respond within this time is
      *     replaced
      * @param idleTransactionTimeout how long a server that freezes during a transaction can hold its locks
      * @param lockTimeout how long a transaction waits for a lock before it yields to other queues and retries
-     * @param writers the number of threads that send, receive and delete messages in batches. A queue always uses the
-     *     same thread
+     * @param writers the number of threads that send, receive and delete messages in batches, for each of the Citus
+     *     nodes if any are listed. A queue uses one thread at a time
      */
     public record Database(
             @Nullable String url,

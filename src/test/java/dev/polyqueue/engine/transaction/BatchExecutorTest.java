@@ -46,6 +46,8 @@ class BatchExecutorTest {
 
     private final Semaphore gate = new Semaphore(1);
     private volatile String commitFailure;
+    private volatile int preferredWriter;
+    private final Map<String, String> threads = new ConcurrentHashMap<>();
     private BatchExecutor<NamedJob> executor = executor(MAX_WAIT);
 
     @RegisterExtension
@@ -62,6 +64,24 @@ class BatchExecutorTest {
 
         jobs.forEach(this::assertSucceeds);
         assertThat(attempts).containsExactly(List.of("first"), List.of("a", "b", "c"));
+    }
+
+    @Test
+    void aBusyQueueChangesWritersBetweenBatchesAndKeepsItsOrder() {
+        gate.acquireUninterruptibly();
+        submit(new NamedJob(1, "running"));
+        await().until(gate::hasQueuedThreads);
+        submit(new NamedJob(1, "waiting"));
+
+        preferredWriter = 1;
+        NamedJob last = submit(new NamedJob(1, "last"));
+        submit(new NamedJob(2, "other"));
+        await().until(() -> gate.getQueueLength() == 2);
+        gate.release();
+
+        assertSucceeds(last);
+        assertThat(attempts).containsExactly(List.of("running"), List.of("other"), List.of("waiting", "last"));
+        assertThat(threads).containsEntry("running", "test-1").containsEntry("waiting", "test-2");
     }
 
     @Test
@@ -160,7 +180,12 @@ class BatchExecutorTest {
 
     private BatchExecutor<NamedJob> executor(Duration timeout) {
         return new BatchExecutor<>(
-                "test", 1, new DatabaseTimeouts(timeout, timeout, timeout), key -> true, this::transaction);
+                "test",
+                2,
+                key -> preferredWriter,
+                new DatabaseTimeouts(timeout, timeout, timeout),
+                key -> true,
+                this::transaction);
     }
 
     private void transaction(Batch<NamedJob> batch) {
@@ -173,6 +198,7 @@ class BatchExecutorTest {
         for (NamedJob job : batch.jobs()) {
             fail(failures.get(job.name));
             job.setResult(job.name);
+            threads.put(job.name, Thread.currentThread().getName());
         }
         fail(names.contains("first") ? null : commitFailure);
         committed.addAll(names);

@@ -1,6 +1,7 @@
 package dev.polyqueue.engine.message.batch;
 
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.NodeAffinity;
 import dev.polyqueue.engine.message.store.StatementWriter;
 import dev.polyqueue.engine.transaction.Batch;
 import dev.polyqueue.engine.transaction.BatchExecutor;
@@ -10,6 +11,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
+import java.util.function.LongToIntFunction;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
@@ -19,16 +21,23 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
 
     private final MessageBatchService service;
     private final Distribution distribution;
+    private final NodeAffinity affinity;
     private final BatchExecutor<MessageJob<?>> batches;
 
     MessageWriter(
             MessageBatchService service,
             Distribution distribution,
+            NodeAffinity affinity,
             DatabaseTimeouts timeouts,
-            @Value("${polyqueue.database.writers:1}") int threads) {
+            @Value("${polyqueue.database.writers:1}") int threadsPerNode) {
         this.service = service;
         this.distribution = distribution;
-        this.batches = new BatchExecutor<>("writer", threads, timeouts, distribution::isReachable, this::commit);
+        this.affinity = affinity;
+        int nodes = affinity.nodes();
+        LongToIntFunction writerOf = queueId -> affinity.nodeOf(queueId) * threadsPerNode
+                + Math.floorMod(Math.floorDiv(queueId, nodes), threadsPerNode);
+        this.batches = new BatchExecutor<>(
+                "writer", nodes * threadsPerNode, writerOf, timeouts, distribution::isReachable, this::commit);
     }
 
     /** Adds a job to the next batch, which a writer thread passes to {@link #commit}. Completes after that. */
@@ -38,7 +47,7 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
     }
 
     private void commit(Batch<MessageJob<?>> batch) {
-        distribution.onAnyNode(() -> service.execute(batch));
+        distribution.onAnyNode(affinity.nodeOf(batch.jobs().get(0).key()), () -> service.execute(batch));
     }
 
     @Override

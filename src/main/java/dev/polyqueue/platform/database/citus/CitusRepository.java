@@ -1,7 +1,8 @@
 package dev.polyqueue.platform.database.citus;
 
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -17,10 +18,11 @@ public class CitusRepository {
     private static final String DISTRIBUTED =
             "SELECT EXISTS (SELECT 1 FROM pg_dist_partition WHERE logicalrelid = to_regclass('coordinator_write'))";
 
-    private static final String STORED_ON = """
-            SELECT id FROM (SELECT id FROM queue UNION SELECT id FROM topic) AS owner
-            WHERE get_shard_id_for_distribution_column('delivery', id) = ANY (ARRAY(
-              SELECT shardid FROM pg_dist_shard_placement WHERE nodename || ':' || nodeport = ANY (:workers::text[])))
+    /** Looks each shard up in a JSON object, because our transactions' settings rule out a hash join. */
+    private static final String WORKERS = """
+            SELECT id, (SELECT jsonb_object_agg(shardid, nodename || ':' || nodeport) FROM pg_dist_shard_placement)
+                       ->> get_shard_id_for_distribution_column('delivery', id)::text AS worker
+            FROM (SELECT id FROM queue UNION SELECT id FROM topic) AS owner
             """;
 
     /**
@@ -62,12 +64,13 @@ public class CitusRepository {
                 .list();
     }
 
-    /** The IDs of the queues and topics whose messages are on these workers. */
-    public Set<Long> storedOn(List<String> workers) {
-        return Set.copyOf(jdbc.sql(STORED_ON)
-                .param("workers", workers.toArray(String[]::new))
-                .query((row, n) -> row.getLong("id"))
-                .list());
+    /** The host and port of the worker that stores each queue's or topic's messages, by its ID. */
+    public Map<Long, String> workersById() {
+        Map<Long, String> workers = new HashMap<>();
+        jdbc.sql(WORKERS).query(row -> {
+            workers.put(row.getLong("id"), row.getString("worker"));
+        });
+        return workers;
     }
 
     /** Returns one unused queue ID per node with shards, chosen so that the queue's messages would be on that node. */

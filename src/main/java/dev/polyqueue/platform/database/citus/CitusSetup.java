@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -101,6 +102,18 @@ public final class CitusSetup {
             log.warn("{} cannot be reached and will be used once it responds: {}", named, Outage.reason(e));
         }
         return Optional.empty();
+    }
+
+    /** Asks a node for its host and port within the cluster, which may differ from ours. Empty if it does not say. */
+    public static Optional<String> identify(String node, NodeConnector connector) {
+        try (Connection connection = connector.connect(node, NODE_TIMEOUT)) {
+            return members(connection).stream()
+                    .filter(Member::self)
+                    .map(Member::address)
+                    .findAny();
+        } catch (SQLException | DataAccessException down) {
+            return Optional.empty();
+        }
     }
 
     /** Lists the cluster's nodes, the coordinator first. Empty without Citus. */
