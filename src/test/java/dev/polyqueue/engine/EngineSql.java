@@ -24,8 +24,9 @@ final class EngineSql {
     static final Set<String> ALL_SHARDS =
             Set.of("PushRepository.COUNT", "PushRepository.NEXT_TOPIC", "FifoTopicRepository.SEQUENCES");
 
-    /** Statements with positional parameters do not touch messages. */
-    private static final Pattern STATEMENT = Pattern.compile("(?s)(SELECT|WITH|INSERT|UPDATE|DELETE)\\b(?!.*\\?)");
+    /** Leaves out statements with positional parameters, unless they touch messages. */
+    private static final Pattern STATEMENT =
+            Pattern.compile("(?s)(SELECT|WITH|INSERT|UPDATE|DELETE)\\b((?!.*\\?)|.*\\b" + DISTRIBUTED_TABLE + ")");
 
     /** Each statement's text, by a name such as {@code DeliveryRepository.CLAIM}. */
     static final Map<String, String> STATEMENTS = new ClassFileImporter()

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** A transaction that may run on a Citus worker holds each shard before it reads it. These tests need no Citus. */
+/** A transaction that may run on a Citus worker holds each shard before it reads it. Tested on plain PostgreSQL. */
 class ShardHoldIT {
 
     /** Each hold is one scan of this index. */
@@ -75,7 +75,7 @@ class ShardHoldIT {
                 0,
                 () -> transactions.call(() -> {
                     long before = holds();
-                    server.bean(StandardMessageProcessor.class).probe();
+                    server.bean(StandardMessageProcessor.class).probe(-1);
                     return assertThat(holds()).isEqualTo(before);
                 }));
     }
@@ -100,8 +100,10 @@ class ShardHoldIT {
                         .filter(statement -> table.matcher(statement.getValue()).find())
                         .filter(statement -> !key.matcher(statement.getValue()).find())
                         .map(Map.Entry::getKey))
-                .isNotEmpty()
-                .isSubsetOf(EngineSql.ALL_SHARDS);
+                .containsExactlyInAnyOrderElementsOf(EngineSql.ALL_SHARDS);
+        assertThat(EngineSql.STATEMENTS.values())
+                .as("a shard key is never an array")
+                .allSatisfy(sql -> assertThat(sql).doesNotContainPattern(key + "::\\w+\\["));
     }
 
     private long holds() {

@@ -109,6 +109,7 @@ class CitusWorkerIT {
             awaitBatchesOn(second, direct, spared);
 
             try (HaltedNode halted = killed ? HaltedNode.kill(victim) : HaltedNode.freeze(victim)) {
+                assertThat(direct.admin().readiness().statusCode()).isEqualTo(200);
                 await("the server to notice").until(() -> direct.admin().metric("polyqueue_database_available") == 0);
                 Message before = await("the other queue to work")
                         .ignoreException(SqsException.class)

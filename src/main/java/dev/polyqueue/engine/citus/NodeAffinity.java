@@ -12,6 +12,9 @@ import java.util.Map;
  */
 public final class NodeAffinity {
 
+    /** Readiness probes use the IDs from this one to -1, which are enough to have some on every node. */
+    public static final long MIN_PROBE_ID = -100;
+
     private final int nodes;
     private volatile List<Integer> available = List.of();
     private volatile Map<Long, Integer> byQueue = Map.of();

@@ -19,15 +19,15 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Makes a transaction on {@link AnyNode} hold each shard before it first uses it. Otherwise Citus could move a shard
  * that a worker has only read, and that worker would then write to the abandoned copy without any error.
  *
- * <p>Spring Boot builds the {@code JdbcClient} on this template, so it sees every repository's statements. It holds
- * the shard even if the statement's queue is only read, because another queue on that shard may be written later. On
- * plain PostgreSQL, it does nothing.
+ * <p>Spring Boot builds the {@code JdbcClient} on this template, so it sees every statement that has named parameters.
+ * It holds the shard even if the queue is only read, because another queue on that shard may be written later. On plain
+ * PostgreSQL, it does nothing.
  */
 @Component
 class ShardHoldingTemplate extends NamedParameterJdbcTemplate {
 
-    /** The parameters by which statements choose their shards. */
-    static final List<String> SHARD_KEYS = List.of("queueId", "rowQueueId", "targetQueueId", "topicId");
+    /** The parameters by which statements choose their shards. Each has a single ID. */
+    private static final List<String> SHARD_KEYS = List.of("queueId", "rowQueueId", "targetQueueId", "topicId");
 
     /** The statements that Citus treats as writes, and which therefore hold their shard themselves. */
     private static final Pattern WRITE =

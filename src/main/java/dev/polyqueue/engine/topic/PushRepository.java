@@ -89,7 +89,7 @@ class PushRepository {
                    (SELECT octet_length(body) + coalesce(octet_length(attributes), 0) FROM publication
                     WHERE ${inShard(topic_id)}
                       AND topic_id = next.topic_id AND id = next.publication_id) AS bytes
-            FROM unnest(:topicId::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[])
+            FROM unnest(:topicIds::int8[], :subscriptionId::int8[], :limit::int4[], :now::int8[])
                  AS wanted(topic_id, subscription_id, number, now)
             CROSS JOIN LATERAL (
               SELECT topic_id, publication_id, subscription_id, due_at, failures, processing_failures FROM push
@@ -106,7 +106,7 @@ class PushRepository {
     private static final String LEASE = CitusSql.expand("""
             WITH due AS (
               SELECT next.topic_id, next.publication_id, next.subscription_id, wanted.leased_until
-              FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[], :leasedUntil::int8[])
+              FROM unnest(:topicIds::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[], :leasedUntil::int8[])
                    AS wanted(topic_id, publication_id, subscription_id, due_at, leased_until)
               CROSS JOIN LATERAL (
                 SELECT topic_id, publication_id, subscription_id FROM push
@@ -125,7 +125,7 @@ class PushRepository {
 
     /** Reads the given publications. {@code LATERAL ... LIMIT 1} forces one primary key lookup for each. */
     private static final String READ = CitusSql.expand("""
-            SELECT message.* FROM unnest(:topicId::int8[], :publicationId::int8[]) AS wanted(topic_id, publication_id)
+            SELECT message.* FROM unnest(:topicIds::int8[], :publicationId::int8[]) AS wanted(topic_id, publication_id)
             CROSS JOIN LATERAL (
               SELECT id, published_at, expires_at, body, attributes, tag, origin, confirmation FROM publication
               WHERE ${inShard(topic_id)}
@@ -145,13 +145,13 @@ class PushRepository {
 
     private static final String COUNT = """
             SELECT topic_id, count(*) AS messages FROM publication
-            WHERE topic_id = ANY (:topicId::int8[]) GROUP BY topic_id
+            WHERE topic_id = ANY (:topicIds::int8[]) GROUP BY topic_id
             """;
 
     /** Deletes the pushes whose lease is still held, and returns those leases. */
     private static final String END = CitusSql.expand("""
             DELETE FROM push
-            USING unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
+            USING unnest(:topicIds::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[])
                   AS lease(topic_id, publication_id, subscription_id, due_at)
             WHERE ${inShard(push.topic_id)}
               AND ${inShard(lease.topic_id)}
@@ -164,7 +164,7 @@ class PushRepository {
     private static final String POSTPONE = CitusSql.expand("""
             UPDATE push
             SET due_at = lease.next_due_at, failures = lease.failures, processing_failures = lease.processing_failures
-            FROM unnest(:topicId::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
+            FROM unnest(:topicIds::int8[], :publicationId::int8[], :subscriptionId::int8[], :dueAt::int8[],
                         :failures::int4[], :processingFailures::int4[], :nextDueAt::int8[])
                  AS lease(topic_id, publication_id, subscription_id, due_at, failures, processing_failures, next_due_at)
             WHERE ${inShard(push.topic_id)}
@@ -179,7 +179,7 @@ class PushRepository {
      * message concurrently, the one that gets this lock second sees that none is left.
      */
     private static final String LOCK_PUBLICATIONS = CitusSql.expand("""
-            SELECT 1 FROM unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
+            SELECT 1 FROM unnest(:topicIds::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             JOIN publication ON publication.topic_id = ended.topic_id AND publication.id = ended.publication_id
             WHERE ${inShard(publication.topic_id)}
               AND ${inShard(ended.topic_id)}
@@ -189,7 +189,7 @@ class PushRepository {
     /** Deletes the given publications if they have no pushes left. */
     private static final String DELETE_PUBLICATIONS = CitusSql.expand("""
             DELETE FROM publication
-            USING unnest(:topicId::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
+            USING unnest(:topicIds::int8[], :publicationId::int8[]) AS ended(topic_id, publication_id)
             WHERE ${inShard(publication.topic_id)}
               AND ${inShard(ended.topic_id)}
               AND publication.topic_id = ended.topic_id AND publication.id = ended.publication_id AND NOT EXISTS (
@@ -274,7 +274,7 @@ class PushRepository {
         return byTopic(searches, Search::topicId)
                 .flatMap(shard -> shard
                         .sql(jdbc, DUE)
-                        .param("topicId", longs(shard.rows(), Search::topicId))
+                        .param("topicIds", longs(shard.rows(), Search::topicId))
                         .param("subscriptionId", longs(shard.rows(), Search::subscriptionId))
                         .param("limit", ints(shard.rows(), Search::limit))
                         .param("now", longs(shard.rows(), Search::now))
@@ -365,7 +365,7 @@ class PushRepository {
 
     Map<Long, Long> count(List<Long> topicIds) {
         Map<Long, Long> counts = new HashMap<>();
-        jdbc.sql(COUNT).param("topicId", longs(topicIds, Long::longValue)).query(row -> {
+        jdbc.sql(COUNT).param("topicIds", longs(topicIds, Long::longValue)).query(row -> {
             counts.put(row.getLong("topic_id"), row.getLong("messages"));
         });
         return counts;
@@ -393,7 +393,7 @@ class PushRepository {
     private StatementSpec withPublications(String sql, Shard<PublicationKey> publications) {
         return publications
                 .sql(jdbc, sql)
-                .param("topicId", longs(publications.rows(), PublicationKey::topicId))
+                .param("topicIds", longs(publications.rows(), PublicationKey::topicId))
                 .param("publicationId", longs(publications.rows(), PublicationKey::publicationId));
     }
 
@@ -403,7 +403,7 @@ class PushRepository {
 
     private static StatementSpec withLeases(StatementSpec statement, List<PushLease> leases) {
         return statement
-                .param("topicId", longs(leases, PushLease::topicId))
+                .param("topicIds", longs(leases, PushLease::topicId))
                 .param("publicationId", longs(leases, PushLease::publicationId))
                 .param("subscriptionId", longs(leases, PushLease::subscriptionId))
                 .param("dueAt", longs(leases, PushLease::until));

@@ -161,7 +161,7 @@ class PushService implements MeterBinder, AutoCloseable {
     }
 
     private JointWrite<PushChange> jointly(PushChange change, Runnable committed) {
-        return new JointWrite<>(service, change, change.rows(), change.bytes(), committed);
+        return new JointWrite<>(service, change, change.topicId(), change.rows(), change.bytes(), committed);
     }
 
     private CompletableFuture<Boolean> submit(PushChange change) {

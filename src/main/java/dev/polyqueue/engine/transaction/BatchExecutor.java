@@ -24,7 +24,6 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -115,11 +114,6 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
         }
         worker.add(job);
         return null;
-    }
-
-    /** Returns as many keys as there are writers. No queue or topic has these keys. */
-    public List<Long> probeKeys() {
-        return LongStream.rangeClosed(-writers.size(), -1).boxed().toList();
     }
 
     private Worker workerOf(long key) {
@@ -259,7 +253,7 @@ public final class BatchExecutor<J extends Job<?>> implements MeterBinder, AutoC
             for (J job : jobs) {
                 if (job.submittedAt - oldest < 0) {
                     job.fail(StoreUnavailableException.timedOut());
-                } else if (!reachable.test(job.key())) {
+                } else if (!job.isReachable(reachable)) {
                     job.fail(StoreUnavailableException.unreachable());
                 } else {
                     runnable.add(job);

@@ -3,6 +3,7 @@ package dev.polyqueue.engine.transaction;
 import dev.polyqueue.engine.EngineException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ public abstract class Job<T> {
     /** The time of submission, on the scale of {@link System#nanoTime}. */
     long submittedAt;
 
-    /** The index of the writer whose line it has joined. */
+    /** The index of the writer that it is queued on. */
     int writer;
 
     /** Set after its batch has failed, so that the job that caused the failure fails alone. */
@@ -47,6 +48,11 @@ public abstract class Job<T> {
     /** The result of the current attempt, which must have been set. */
     protected final T result() {
         return Objects.requireNonNull(result);
+    }
+
+    /** Whether every queue and topic that the job needs can be reached. */
+    protected boolean isReachable(LongPredicate reachable) {
+        return reachable.test(key);
     }
 
     /** The approximate number of rows that the job changes. */

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -99,20 +98,23 @@ class CitusWorkerMonitor {
                     Outage.WORKER_UNREACHABLE, new SQLException(failed.get(0).result()));
         }
         if (affinity.nodes() > 1) {
-            identifyNodes(workers);
+            if (failed.isEmpty() || addresses.isEmpty()) { // a silent node would delay every check
+                identifyNodes();
+            }
+            addresses.values().removeAll(workers); // a failover may change them
             updateAffinity(workersById);
         }
     }
 
-    /** Asks again after an outage, because a failover can change a node's address. */
-    private void identifyNodes(List<String> failedWorkers) {
-        Set<Integer> known = Set.copyOf(addresses.keySet());
-        IntStream.range(0, affinity.nodes())
-                .filter(node -> !known.contains(node))
-                .forEach(node -> CitusSetup.identify(start.nodes().get(node), start.database()::connectToNode)
-                        .ifPresent(address -> addresses.put(node, address)));
-        addresses.values().removeAll(failedWorkers);
-        if (!known.containsAll(addresses.keySet())) {
+    private void identifyNodes() {
+        int known = addresses.size();
+        for (int i = 0; i < affinity.nodes(); i++) {
+            addresses.computeIfAbsent(
+                    i,
+                    node -> CitusSetup.identify(start.nodes().get(node), start.database()::connectToNode)
+                            .orElse(null));
+        }
+        if (addresses.size() > known) {
             pools.renewConnections(); // those that have failed over return to their node
         }
     }

@@ -228,11 +228,6 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
 
     @Override
     public CompletableFuture<?> probe() {
-        return CompletableFuture.allOf(writer.probeKeys().stream()
-                .map(key -> writer.submit(new CallbackJob<>(key, job -> {
-                    standard.probe();
-                    return true;
-                })))
-                .toArray(CompletableFuture[]::new));
+        return writer.probe(standard::probe);
     }
 }

@@ -8,10 +8,12 @@ import dev.polyqueue.engine.transaction.BatchExecutor;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
-import java.util.function.LongToIntFunction;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
@@ -22,6 +24,7 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
     private final MessageBatchService service;
     private final Distribution distribution;
     private final NodeAffinity affinity;
+    private final int threadsPerNode;
     private final BatchExecutor<MessageJob<?>> batches;
 
     MessageWriter(
@@ -33,17 +36,25 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
         this.service = service;
         this.distribution = distribution;
         this.affinity = affinity;
-        int nodes = affinity.nodes();
-        LongToIntFunction writerOf = queueId -> affinity.nodeOf(queueId) * threadsPerNode
-                + Math.floorMod(Math.floorDiv(queueId, nodes), threadsPerNode);
+        this.threadsPerNode = threadsPerNode;
         this.batches = new BatchExecutor<>(
-                "writer", nodes * threadsPerNode, writerOf, timeouts, distribution::isReachable, this::commit);
+                "writer",
+                affinity.nodes() * threadsPerNode,
+                this::writerOf,
+                timeouts,
+                distribution::isReachable,
+                this::commit);
     }
 
     /** Adds a job to the next batch, which a writer thread passes to {@link #commit}. Completes after that. */
     <T> CompletableFuture<T> submit(MessageJob<T> job) {
         batches.submit(job);
         return job.future();
+    }
+
+    private int writerOf(long queueId) {
+        int thread = Math.floorMod(Math.floorDiv(queueId, affinity.nodes()), threadsPerNode);
+        return affinity.nodeOf(queueId) * threadsPerNode + thread;
     }
 
     private void commit(Batch<MessageJob<?>> batch) {
@@ -55,9 +66,24 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
         return submit(new CallbackJob<>(queueId, job -> statements.getAsInt()));
     }
 
-    /** @see BatchExecutor#probeKeys */
-    List<Long> probeKeys() {
-        return batches.probeKeys();
+    /**
+     * Has each writer thread run statements for an unused queue ID. Completes when one node's threads have all
+     * committed, because a slow or silent node does not stop the others' queues.
+     */
+    CompletableFuture<?> probe(LongConsumer statements) {
+        Map<Integer, Long> idsByWriter = new HashMap<>();
+        LongStream.range(NodeAffinity.MIN_PROBE_ID, 0).forEach(id -> idsByWriter.put(writerOf(id), id));
+        Map<Integer, CompletableFuture<?>> byNode = new HashMap<>();
+        idsByWriter.forEach((writer, id) -> byNode.merge(
+                writer / threadsPerNode,
+                write(id, () -> {
+                    statements.accept(id);
+                    return 1;
+                }),
+                CompletableFuture::allOf));
+        CompletableFuture<Void> result = CompletableFuture.allOf(byNode.values().toArray(CompletableFuture[]::new));
+        byNode.values().forEach(node -> node.thenRun(() -> result.complete(null)));
+        return result;
     }
 
     @Override

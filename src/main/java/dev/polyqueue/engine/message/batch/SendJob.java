@@ -9,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Stores messages, all or none. See {@link MessageStore#send}. */
@@ -53,6 +54,12 @@ final class SendJob extends MessageJob<List<SentMessage>> {
     /** The bytes that the job holds in memory. A body that goes to several queues counts once. */
     long memory() {
         return memory;
+    }
+
+    @Override
+    protected boolean isReachable(LongPredicate reachable) {
+        return queues.stream().allMatch(queue -> reachable.test(queue.id()))
+                && (joint == null || reachable.test(joint.key()));
     }
 
     @Override

@@ -32,7 +32,7 @@ public record NewDelivery(
 
     public static final long NO_MESSAGE_GROUP = 0;
 
-    /** The ID of no queue and no consumer group, as in the filler rows. */
+    /** The ID of no consumer group, as in the filler rows. */
     private static final int NOBODY = 0;
 
     /** A newly sent message that goes to a single consumer group, and so carries its own content. */
@@ -85,10 +85,10 @@ public record NewDelivery(
     }
 
     /** An empty message that belongs to no queue, for finding out whether messages can be stored. */
-    static NewDelivery probe(long id) {
+    static NewDelivery probe(long unusedQueueId, long id) {
         long epoch = 0;
         return new NewDelivery(
-                NOBODY, NOBODY, Buckets.DEFAULT, epoch, id, epoch, null, NO_MESSAGE_GROUP, null, new byte[0]);
+                unusedQueueId, NOBODY, Buckets.DEFAULT, epoch, id, epoch, null, NO_MESSAGE_GROUP, null, new byte[0]);
     }
 
     DeliveryKey key() {

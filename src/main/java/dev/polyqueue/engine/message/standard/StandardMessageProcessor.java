@@ -137,8 +137,8 @@ public class StandardMessageProcessor {
     }
 
     /** Stores and deletes a message that belongs to no queue. */
-    public void probe() {
-        NewDelivery probe = NewDelivery.probe(ids.next());
+    public void probe(long unusedQueueId) {
+        NewDelivery probe = NewDelivery.probe(unusedQueueId, ids.next());
         deliveries.insert(List.of(probe));
         deliveries.delete(List.of(probe.key()));
     }

@@ -12,12 +12,13 @@ import java.util.Set;
  * A change to the sender's own tables that is committed together with its messages. It is written first, and if it is
  * refused, the messages are not stored.
  *
+ * @param key the ID by which Citus distributes its rows
  * @param rows the approximate number of rows that it changes
  * @param bytes the approximate number of bytes that it writes
  * @param committed runs after the commit, before the messages are reported; must be short
  * @param <T> the description of the change
  */
-public record JointWrite<T>(Writer<T> writer, T change, int rows, long bytes, Runnable committed) {
+public record JointWrite<T>(Writer<T> writer, T change, long key, int rows, long bytes, Runnable committed) {
 
     /** Writes all changes of one kind that a batch contains. */
     public interface Writer<T> {

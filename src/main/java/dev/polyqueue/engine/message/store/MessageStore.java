@@ -58,6 +58,6 @@ public interface MessageStore {
      */
     CompletableFuture<List<Long>> nextVisible(List<VisibilityWindow> windows);
 
-    /** Checks that messages can be stored: completes when each writer thread has committed a write. */
+    /** Checks that messages can be stored: completes when all writer threads of one node have committed a write. */
     CompletableFuture<?> probe();
 }

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database.citus;
 
+import dev.polyqueue.engine.citus.NodeAffinity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ public class CitusRepository {
     private static final String WORKERS = """
             SELECT id, (SELECT jsonb_object_agg(shardid, nodename || ':' || nodeport) FROM pg_dist_shard_placement)
                        ->> get_shard_id_for_distribution_column('delivery', id)::text AS worker
-            FROM (SELECT id FROM queue UNION SELECT id FROM topic) AS owner
+            FROM (SELECT id FROM queue UNION SELECT id FROM topic UNION SELECT generate_series(:minProbeId::int8, -1)) AS owner
             """;
 
     /**
@@ -64,10 +65,10 @@ public class CitusRepository {
                 .list();
     }
 
-    /** The host and port of the worker that stores each queue's or topic's messages, by its ID. */
+    /** The host and port of the worker that stores each queue's, topic's or probe's messages, by its ID. */
     public Map<Long, String> workersById() {
         Map<Long, String> workers = new HashMap<>();
-        jdbc.sql(WORKERS).query(row -> {
+        jdbc.sql(WORKERS).param("minProbeId", NodeAffinity.MIN_PROBE_ID).query(row -> {
             workers.put(row.getLong("id"), row.getString("worker"));
         });
         return workers;

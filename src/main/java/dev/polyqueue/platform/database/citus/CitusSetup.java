@@ -104,7 +104,7 @@ public final class CitusSetup {
         return Optional.empty();
     }
 
-    /** Asks a node for its host and port within the cluster, which may differ from ours. Empty if it does not say. */
+    /** Asks a node for its host and port within the cluster, which may differ from ours. Empty if it is down. */
     public static Optional<String> identify(String node, NodeConnector connector) {
         try (Connection connection = connector.connect(node, NODE_TIMEOUT)) {
             return members(connection).stream()

@@ -4,12 +4,15 @@ import static dev.polyqueue.engine.EngineFixture.bodies;
 import static dev.polyqueue.engine.EngineFixture.bytes;
 import static dev.polyqueue.engine.EngineFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.Attributes;
 import dev.polyqueue.engine.message.NewMessage;
 import dev.polyqueue.engine.message.store.ClaimResult;
+import dev.polyqueue.engine.message.store.MessageStore;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.queue.Queue.QueueKind;
@@ -22,11 +25,12 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A queue keeps working while the server believes that its dead-letter queue's Citus worker is down. */
-class UnreachableDeadLetterQueueIT {
+/** What a server does while it believes that a queue's Citus worker is down. Tested on plain PostgreSQL. */
+class UnreachableQueueIT {
 
     /** More than a claim looks at. */
     private static final int EXHAUSTED = ClaimResult.MAX_REMOVALS + 100;
@@ -71,6 +75,16 @@ class UnreachableDeadLetterQueueIT {
             engine.receive(source, 10);
             assertThat(engine.counts(target).visible()).isEqualTo(EXHAUSTED);
         });
+    }
+
+    @Test
+    void aSendToSeveralQueuesStaysOutOfTheBatchIfAnyIsUnreachable() {
+        List<Queue> queues = List.of(engine.standard(), engine.standard());
+        distribution.setUnreachable(Set.of(queues.get(1).id()));
+
+        assertThatThrownBy(() -> Futures.await(
+                        TestServer.shared().bean(MessageStore.class).send(queues, List.of(), null, sent -> {})))
+                .isInstanceOf(StoreUnavailableException.class);
     }
 
     private Queue create(Provider provider, QueueKind kind, Redrive redrive) {
