@@ -180,6 +180,27 @@ class RowLocksIT {
         }
 
         @Test
+        void aRedriveDoesNotBringBackADeadLetterThatIsBeingPurged() {
+            Route route = deadLetter(QueueVariant.OCI);
+
+            assertThat(redriveDuringPurge(route, route.deadLetters().id())).isEqualTo(new BulkResult(0, 1, 0));
+
+            assertThat(engine.receive(route.source(), 1)).isEmpty();
+        }
+
+        @Test
+        void aServerThatHasMissedAPurgeDoesNotRedriveItsDeadLetters() {
+            Route route = deadLetter(QueueVariant.OCI);
+            List<MessagePosition> seen = engine.positions(route.target(), route.deadLetters());
+            engine.queues.purge(route.target().key(), group -> group.isDeadLetterGroup());
+
+            assertThat(bulkTasks.apply(route.target(), route.deadLetters(), BulkAction.REDRIVE, seen))
+                    .isEqualTo(new BulkResult(0, 1, 0));
+
+            assertThat(engine.receive(route.source(), 1)).isEmpty();
+        }
+
+        @Test
         void anAccountsPurgeWaitsForItsQueues() {
             long id = engine.standard().id();
 
@@ -199,16 +220,19 @@ class RowLocksIT {
         }
 
         private BulkResult redriveDuringPurge(Route route) {
+            return redriveDuringPurge(route, route.source().primary().id());
+        }
+
+        private BulkResult redriveDuringPurge(Route route, int consumerGroupId) {
             List<MessagePosition> seen = engine.positions(route.target(), route.deadLetters());
             int newId = database.jdbc().queryForObject("SELECT nextval('consumer_group_number')", Integer.class);
-            String purge =
-                    """
+            String purge = """
                     UPDATE queue SET version = version + 1 WHERE id = %1$d;
                     UPDATE consumer_group SET consumer_group_id = %3$d WHERE consumer_group_id = %2$d;
                     UPDATE active_consumer_group SET queue_version = queue_version + 1 WHERE queue_id = %1$d;
                     UPDATE active_consumer_group SET consumer_group_id = %3$d
                     WHERE queue_id = %1$d AND consumer_group_id = %2$d
-                    """.formatted(route.source().id(), route.source().primary().id(), newId);
+                    """.formatted(route.source().id(), consumerGroupId, newId);
             return after(purge, () -> bulkTasks.apply(route.target(), route.deadLetters(), BulkAction.REDRIVE, seen));
         }
     }

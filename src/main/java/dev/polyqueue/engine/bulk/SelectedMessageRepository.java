@@ -40,13 +40,17 @@ class SelectedMessageRepository {
             RETURNING bucket, visible_at, id
             """);
 
-    // Locks the target consumer group, because messages that were moved there during a purge would be lost.
+    // Locks both consumer groups against a purge. Messages that were moved to a purged group would be lost, and those
+    // that were moved out of one would come back.
     private static final String RETURN_TO_GROUP = MessageSql.expand("""
             WITH removed AS (
               DELETE FROM delivery
               WHERE visible_at <= :now AND EXISTS (
                 SELECT 1 FROM active_consumer_group
                 WHERE queue_id = :queueId AND consumer_group_id = :targetConsumerGroupId FOR KEY SHARE
+              ) AND EXISTS (
+                SELECT 1 FROM active_consumer_group
+                WHERE queue_id = :queueId AND consumer_group_id = :sourceConsumerGroupId FOR KEY SHARE
               ) AND ${lockedAtPositions}
               RETURNING delivery.*)
             INSERT INTO delivery (queue_id, consumer_group_id, bucket, visible_at, id, sent_at, channel, attributes,
@@ -190,6 +194,7 @@ class SelectedMessageRepository {
             Queue queue, int consumerGroupId, int targetConsumerGroupId, List<MessagePosition> seen, long now) {
         return ids(standard(
                 sql(RETURN_TO_GROUP, queue, seen)
+                        .param("sourceConsumerGroupId", consumerGroupId)
                         .param("targetConsumerGroupId", targetConsumerGroupId)
                         .param("now", now),
                 consumerGroupId,
