@@ -51,9 +51,9 @@ record MessageObservers(List<MessageObserver> observers) implements MessageObser
     }
 
     @Override
-    public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {
+    public void purged(Queue queue, ConsumerGroup consumerGroup, List<Long> ids) {
         for (MessageObserver observer : observers) {
-            observer.purged(queue, consumerGroups, ids);
+            observer.purged(queue, consumerGroup, ids);
         }
     }
 

@@ -126,7 +126,7 @@ class ChannelIT {
         send(A, "a1", "a2");
         send(B, "b1");
         receive(A, 1);
-        get(engine.messages.purge(queue, List.of(queue.primary()), List.of(A, Channel.named("c"))));
+        engine.messages.purge(queue, List.of(queue.primary()), List.of(A, Channel.named("c")));
         assertThat(engine.messages.counts(queue, queue.primary(), A)).isEqualTo(MessageCounts.NONE);
         assertThat(bodies(receive(null, 10))).containsExactly("b1");
     }

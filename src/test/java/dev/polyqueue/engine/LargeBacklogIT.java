@@ -171,7 +171,7 @@ class LargeBacklogIT {
         List<Channel> channels =
                 Stream.of("c0", "c1", "c2", "c0").map(Channel::named).toList();
 
-        get(engine.messages.purge(queue, List.of(queue.primary()), channels));
+        engine.messages.purge(queue, List.of(queue.primary()), channels);
 
         assertThat(rows(queue)).isEqualTo(BACKLOG / 4);
     }
@@ -185,7 +185,7 @@ class LargeBacklogIT {
         send(queue, BACKLOG, Backlog.CHANNELS.message);
         List<Channel> channels =
                 Stream.of("c0", "c1", "c2", "c3").map(Channel::named).toList();
-        get(engine.messages.purge(queue, queue.allConsumerGroups(), channels));
+        engine.messages.purge(queue, queue.allConsumerGroups(), channels);
 
         await().untilAsserted(() -> {
             maintenance.removeSettledPayloads();

@@ -68,7 +68,7 @@ class StatementGuardsIT {
     void aPurgeOfAChannelLeavesOneThatSharesItsBucket() {
         Queue queue = withBothChannels();
 
-        get(engine.messages.purge(queue, List.of(queue.primary()), List.of(FIRST)));
+        engine.messages.purge(queue, List.of(queue.primary()), List.of(FIRST));
 
         assertThat(bodies(engine.receive(queue, 10))).containsExactly("second");
     }

@@ -305,7 +305,7 @@ public final class InMemoryMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<List<Long>> purge(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
+    public CompletableFuture<Boolean> purgeSome(Queue queue, List<ConsumerGroup> groups, List<Channel> channels) {
         throw new UnsupportedOperationException();
     }
 

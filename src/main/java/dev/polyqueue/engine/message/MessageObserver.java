@@ -28,7 +28,7 @@ public interface MessageObserver {
     /**
      * Messages were purged with their channels. A {@code QueueListener} hears of the purge of a whole consumer group.
      */
-    default void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {}
+    default void purged(Queue queue, ConsumerGroup consumerGroup, List<Long> ids) {}
 
     /** Messages were removed because their retention period was over. */
     default void expired(long queueId, List<Long> ids) {}

@@ -82,6 +82,12 @@ public class QueueService {
         return cache.find(queue.key());
     }
 
+    /** Reads a queue from the database, and keeps others from changing it until the transaction ends. */
+    @Transactional
+    public Optional<Queue> lock(QueueKey key) {
+        return repository.findForUpdateByQueueKey(key).map(QueueEntity::toQueue);
+    }
+
     /** Creates the queue; empty if the key is taken (the caller then compares with {@link #find}). */
     @Transactional
     public Optional<Queue> create(QueueDraft draft) {

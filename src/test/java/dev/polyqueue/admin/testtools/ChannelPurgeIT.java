@@ -2,7 +2,6 @@ package dev.polyqueue.admin.testtools;
 
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.oracle.bmc.queue.model.MessageMetadata;
 import com.oracle.bmc.queue.model.PurgeQueueDetails;
@@ -13,11 +12,8 @@ import com.oracle.bmc.queue.requests.PurgeQueueRequest;
 import com.oracle.bmc.queue.requests.PutMessagesRequest;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.testing.Background;
-import dev.polyqueue.testing.TestDatabase;
+import dev.polyqueue.testing.HeldLock;
 import dev.polyqueue.testing.TestServer;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -56,30 +52,27 @@ class ChannelPurgeIT {
     }
 
     @Test
-    void aMessageThatIsPutDuringThePurgeIsNotRecordedAsPurged() throws SQLException {
+    void aMessageThatIsPutDuringThePurgeIsNotRecordedAsPurgedIfItSurvives() {
         putToChannel("us");
-        TestDatabase database = TestServer.shared().database();
-        CompletableFuture<Void> purge;
-        try (Connection other = database.connect();
-                PreparedStatement lock =
-                        other.prepareStatement("SELECT 1 FROM delivery WHERE queue_id = ? FOR UPDATE")) {
-            other.setAutoCommit(false);
-            lock.setLong(
-                    1,
-                    TestServer.shared()
-                            .bean(QueueService.class)
-                            .ofAccount(test.view.path("account").stringValue())
-                            .get(0)
-                            .id());
-            lock.execute();
-            purge = Background.run(() -> purgeChannels("us"));
-            await().until(database::hasLockWaiter);
+        TestServer server = TestServer.shared();
+        long queueId = server.bean(QueueService.class)
+                .ofAccount(test.tools.number)
+                .get(0)
+                .id();
+        CompletableFuture<Boolean> purge;
+        try (HeldLock lock = HeldLock.on(server.database(), "delivery WHERE queue_id = " + queueId)) {
+            purge = lock.block(() -> {
+                purgeChannels("us");
+                return true;
+            });
 
             putToChannel("us");
         }
-        purge.join();
+        Background.result("the purge", purge);
 
-        assertThat(purged("")).hasSize(1);
+        // If the step's lock wait times out, its next attempt deletes the new message too.
+        List<String> survivors = test.get(jobs);
+        assertThat(purged("")).isNotEmpty().hasSize(2 - survivors.size());
     }
 
     private void purgeChannels(String... channels) {

@@ -268,10 +268,9 @@ final class EventRecorder implements MessageObserver, QueueListener, PushObserve
     }
 
     @Override
-    public void purged(Queue queue, List<ConsumerGroup> consumerGroups, List<Long> ids) {
-        Set<Long> purged = Set.copyOf(ids);
-        consumerGroups.forEach(group -> receives.purged(group.id(), purged));
-        logRemoval(EventType.PURGED, queue, consumerGroups, ids);
+    public void purged(Queue queue, ConsumerGroup consumerGroup, List<Long> ids) {
+        receives.purged(consumerGroup.id(), Set.copyOf(ids));
+        logRemoval(EventType.PURGED, queue, List.of(consumerGroup), ids);
     }
 
     /** Logs one event for the whole purge. {@link EventReader} works out which messages it affected. */

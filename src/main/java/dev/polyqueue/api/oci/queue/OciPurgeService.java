@@ -58,20 +58,45 @@ class OciPurgeService {
         Predicate<String> names = consumerGroupNames(target, details.consumerGroupId());
         Predicate<ConsumerGroup> chosen = consumerGroup -> details.purgeType().includes(consumerGroup, names);
         Futures.await(messages.moveDueDeadLetters(target.engineQueue())); // they no longer count as normal messages
-        Work work = workRequests.accept(target.account(), OperationType.PURGE_QUEUE);
-        if (details.channelIds() == null) {
-            transactions.call(() -> {
-                resources.markBusy(target, work, precondition);
-                return queues.purge(target.key(), chosen);
-            });
-        } else {
-            Queue queue = resources.markBusy(target, work, precondition).engineQueue();
+        if (details.channelIds() != null) {
             List<Channel> channels =
                     details.channelIds().stream().map(Channel::named).toList();
-            Futures.await(messages.purge(
-                    queue, queue.allConsumerGroups().stream().filter(chosen).toList(), channels));
+            return purgeChannels(target, chosen, channels, precondition);
         }
+        Work work = workRequests.accept(target.account(), OperationType.PURGE_QUEUE);
+        transactions.call(() -> {
+            resources.markBusy(target, work, precondition);
+            return queues.purge(target.key(), chosen);
+        });
         return work.id();
+    }
+
+    /**
+     * Each step also deletes messages that were put since the one before, so the work request and the new etag appear
+     * only after the last step. An interrupted purge leaves neither, and the client can repeat the same request.
+     */
+    private String purgeChannels(
+            OciQueue target, Predicate<ConsumerGroup> chosen, List<Channel> channels, Precondition precondition) {
+        Queue queue = resources.check(target, precondition).engineQueue();
+        List<ConsumerGroup> consumerGroups =
+                queue.allConsumerGroups().stream().filter(chosen).toList();
+        messages.purge(queue, consumerGroups, channels);
+        return transactions.call(() -> {
+            OciQueue current = resources.check(target, Precondition.NONE);
+            // A dead letter may have escaped the steps by moving to a consumer group's new ID.
+            if (consumerGroups.stream().anyMatch(group -> hasNewId(group, current.engineQueue()))) {
+                throw OciErrors.incorrectState(target.id() + " was purged by another request in the meantime");
+            }
+            Work work = workRequests.accept(target.account(), OperationType.PURGE_QUEUE);
+            resources.recordDone(current, work);
+            return work.id();
+        });
+    }
+
+    private static boolean hasNewId(ConsumerGroup before, Queue current) {
+        return current.consumerGroup(before.name())
+                .filter(now -> now.id() != before.id())
+                .isPresent();
     }
 
     /**

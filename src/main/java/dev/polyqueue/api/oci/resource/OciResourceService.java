@@ -8,6 +8,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup.ConsumerGroupDefinition;
 import dev.polyqueue.engine.queue.Queue.QueueDefinition;
 import dev.polyqueue.engine.queue.QueueService;
 import dev.polyqueue.engine.queue.Revision;
+import dev.polyqueue.engine.time.ClockRegistry;
 import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.stereotype.Service;
@@ -21,11 +22,17 @@ public class OciResourceService {
     private final QueueService queues;
     private final OciWorkRequestService workRequests;
     private final DeletedResourceFinder deleted;
+    private final ClockRegistry clocks;
 
-    OciResourceService(QueueService queues, OciWorkRequestService workRequests, DeletedResourceFinder deleted) {
+    OciResourceService(
+            QueueService queues,
+            OciWorkRequestService workRequests,
+            DeletedResourceFinder deleted,
+            ClockRegistry clocks) {
         this.queues = queues;
         this.workRequests = workRequests;
         this.deleted = deleted;
+        this.clocks = clocks;
     }
 
     /**
@@ -56,6 +63,35 @@ public class OciResourceService {
     /** Starts work that changes only the lifecycle state and the etag of a queue; otherwise like {@code change}. */
     public OciQueue markBusy(OciQueue target, Work work, Precondition precondition) {
         return change(target, work, precondition, before -> Revision.of(before.engineQueue()));
+    }
+
+    /**
+     * Locks a queue and returns its current state, without changing it.
+     *
+     * @throws OciException if the queue no longer exists or the precondition does not hold
+     */
+    public OciQueue check(OciQueue target, Precondition precondition) {
+        long now = clocks.now(target.account());
+        OciQueue current = queues.lock(target.key())
+                .map(OciQueue::new)
+                .filter(found -> !found.lifecycle().isDeleted(now))
+                .orElseThrow(() -> OciErrors.notFound("queue " + target.id()));
+        precondition.check(current, now);
+        return current;
+    }
+
+    /**
+     * Like {@link #markBusy}, for work that has already taken effect. An operation that began meanwhile, such as a
+     * deletion, keeps its lifecycle state.
+     *
+     * @param locked the result of {@link #check} in this transaction
+     */
+    public void recordDone(OciQueue locked, Work work) {
+        if (locked.lifecycle().isInProgress(work.acceptedAt())) {
+            record(work, locked, locked.id());
+        } else {
+            markBusy(locked, work, Precondition.NONE);
+        }
     }
 
     /**

@@ -28,10 +28,9 @@ import dev.polyqueue.engine.message.store.VisibilityWindow;
 import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.engine.transaction.CommitOrder;
 import dev.polyqueue.engine.transaction.TransactionExecutor;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -53,9 +52,6 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
      */
     private static final int CLAIM_ATTEMPTS = 100;
 
-    /** Bounds the memory for the result of a purge. */
-    private static final int MAX_PURGED_IDS = 100_000;
-
     private static final Executor RETRY_PAUSE =
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
@@ -67,6 +63,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     private final DeliveryRepository deliveries;
     private final DueDeadLetterService dueDeadLetters;
     private final TransactionExecutor longTransactions;
+    private final CommitOrder commitOrder;
     private final MessageObserver observer;
     private final MemoryBudget memory;
     private final ClockRegistry clocks;
@@ -80,6 +77,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
             DeliveryRepository deliveries,
             DueDeadLetterService dueDeadLetters,
             TransactionExecutor longTransactions,
+            CommitOrder commitOrder,
             MessageObserver observer,
             MemoryBudget memory,
             ClockRegistry clocks) {
@@ -91,6 +89,7 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
         this.deliveries = deliveries;
         this.dueDeadLetters = dueDeadLetters;
         this.longTransactions = longTransactions;
+        this.commitOrder = commitOrder;
         this.observer = observer;
         this.memory = memory;
         this.clocks = clocks;
@@ -168,32 +167,18 @@ class DatabaseMessageStore implements MessageStore, DeliveryStore {
     }
 
     @Override
-    public CompletableFuture<List<Long>> purge(
+    public CompletableFuture<Boolean> purgeSome(
             Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        CompletableFuture<List<Long>> purged = new CompletableFuture<>();
-        purgeInSteps(() -> deliveries.purgeSome(queue, consumerGroups, channels), new TreeSet<>(), purged);
-        return purged;
-    }
-
-    /** Gives each step its own transaction, and collects the latest IDs. */
-    private void purgeInSteps(Supplier<PurgeStep> next, NavigableSet<Long> ids, CompletableFuture<List<Long>> purged) {
-        var unused = longTransactions
-                .submit(next)
-                .thenAccept(step -> {
-                    ids.addAll(step.ids());
-                    while (ids.size() > MAX_PURGED_IDS) {
-                        ids.pollFirst();
-                    }
-                    if (step.last()) {
-                        purged.complete(List.copyOf(ids));
-                    } else {
-                        purgeInSteps(next, ids, purged);
-                    }
-                })
-                .exceptionally(failure -> {
-                    purged.completeExceptionally(failure);
-                    return null;
-                });
+        return longTransactions.submit(() -> {
+            PurgeStep step = deliveries.purgeSome(queue, consumerGroups, channels);
+            for (ConsumerGroup group : consumerGroups) {
+                List<Long> ids = step.ids().get(group.id());
+                if (ids != null) {
+                    commitOrder.afterCommit(() -> observer.purged(queue, group, ids));
+                }
+            }
+            return !step.last();
+        });
     }
 
     @Override

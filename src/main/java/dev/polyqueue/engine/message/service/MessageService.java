@@ -3,6 +3,9 @@ package dev.polyqueue.engine.message.service;
 import dev.polyqueue.engine.AttemptNotRepeatableException;
 import dev.polyqueue.engine.EngineException;
 import dev.polyqueue.engine.QueueChangedException;
+import dev.polyqueue.engine.StoreUnavailableException;
+import dev.polyqueue.engine.concurrent.Deadline;
+import dev.polyqueue.engine.concurrent.Futures;
 import dev.polyqueue.engine.message.AttributeFilter;
 import dev.polyqueue.engine.message.Channel;
 import dev.polyqueue.engine.message.Delivery;
@@ -42,9 +45,9 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.stereotype.Service;
 
 /**
- * Sends, receives, deletes and counts messages. Counts block for the database. Other calls return immediately, and
- * results are in the order of the request. Futures complete on a thread of the store, so dependent actions must be
- * short. They fail with an {@link EngineException}.
+ * Sends, receives, deletes and counts messages. Counts and purges block for the database. Other calls return
+ * immediately, and results are in the order of the request. Futures complete on a thread of the store, so dependent
+ * actions must be short. They fail with an {@link EngineException}.
  */
 @Service
 public class MessageService implements ApplicationListener<PayloadApplicationEvent<DeadLettersMovedEvent>> {
@@ -321,12 +324,17 @@ public class MessageService implements ApplicationListener<PayloadApplicationEve
         return deliveryStore.countInFlight(queue, consumerGroup);
     }
 
-    /** Deletes the messages of the given channels from the given consumer groups. */
-    public CompletableFuture<Boolean> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
-        return store.purge(queue, consumerGroups, channels).thenApply(ids -> {
-            observer.purged(queue, consumerGroups, ids);
-            return !ids.isEmpty();
-        });
+    /**
+     * Deletes the messages of the given channels from the given consumer groups, in steps. It may also delete messages
+     * that are sent before it returns. If it fails, the earlier steps stay committed and no further step begins.
+     */
+    public void purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels) {
+        Deadline deadline = Deadline.after(Futures.MAX_WAIT);
+        while (Futures.await(store.purgeSome(queue, consumerGroups, channels))) {
+            if (deadline.hasPassed()) {
+                throw StoreUnavailableException.timedOut();
+            }
+        }
     }
 
     /**

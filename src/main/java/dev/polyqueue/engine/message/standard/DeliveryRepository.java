@@ -268,8 +268,11 @@ public class DeliveryRepository {
                             LIMIT :limit) AS next
               LIMIT :limit),
             purged AS (
-              DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(TABLE found)) RETURNING id)
-            SELECT (SELECT count(*) FROM found) AS found, ARRAY(TABLE purged) AS ids
+              DELETE FROM delivery WHERE ${inPartition(queue_id)} AND ctid = ANY (ARRAY(TABLE found))
+              RETURNING consumer_group_id, id)
+            SELECT (SELECT count(*) FROM found) AS found,
+                   ARRAY(SELECT consumer_group_id FROM purged ORDER BY consumer_group_id, id) AS consumer_group_ids,
+                   ARRAY(SELECT id FROM purged ORDER BY consumer_group_id, id) AS ids
             """);
 
     /** Lists the channel buckets of each consumer group that have a visible delivery. */
@@ -288,10 +291,10 @@ public class DeliveryRepository {
     /**
      * The result of one step of a channel's purge.
      *
-     * @param ids of the deleted deliveries
+     * @param ids of the deleted deliveries, by consumer group ID
      * @param last whether no delivery is left
      */
-    public record PurgeStep(List<Long> ids, boolean last) {}
+    public record PurgeStep(Map<Integer, List<Long>> ids, boolean last) {}
 
     /** The content of a message that went to several consumer groups, which is stored once. */
     record Payload(long queueId, long id, byte @Nullable [] attributes, byte[] body) {}
@@ -523,9 +526,16 @@ public class DeliveryRepository {
                 .param("channel", texts(distinct, Channel::name))
                 .param("limit", MAX_PURGED_PER_STEP)
                 .query((row, n) -> {
-                    List<Long> ids = List.of((Long[]) row.getArray("ids").getArray());
+                    Integer[] groups =
+                            (Integer[]) row.getArray("consumer_group_ids").getArray();
+                    Long[] ids = (Long[]) row.getArray("ids").getArray();
+                    Map<Integer, List<Long>> byGroup = new HashMap<>();
+                    for (int i = 0; i < ids.length; i++) {
+                        byGroup.computeIfAbsent(groups[i], group -> new ArrayList<>())
+                                .add(ids[i]);
+                    }
                     int found = row.getInt("found");
-                    return new PurgeStep(ids, found == ids.size() && found < MAX_PURGED_PER_STEP);
+                    return new PurgeStep(byGroup, found == ids.length && found < MAX_PURGED_PER_STEP);
                 })
                 .single();
     }

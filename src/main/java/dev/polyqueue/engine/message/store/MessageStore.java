@@ -44,10 +44,10 @@ public interface MessageStore {
     CompletableFuture<?> awaitWrites(Queue queue);
 
     /**
-     * Deletes the messages of the given channels from the given consumer groups. Completes with their IDs in ascending
-     * order; of a very large number, only with the latest.
+     * Deletes some messages of the given channels from the given consumer groups, and reports them to the observer.
+     * Completes with whether any may be left.
      */
-    CompletableFuture<List<Long>> purge(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels);
+    CompletableFuture<Boolean> purgeSome(Queue queue, List<ConsumerGroup> consumerGroups, List<Channel> channels);
 
     /** See {@code MessageService.moveDueDeadLetters}. */
     CompletableFuture<Integer> moveDueDeadLetters(Queue queue);

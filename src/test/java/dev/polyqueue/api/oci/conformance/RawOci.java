@@ -32,7 +32,7 @@ public final class RawOci {
     }
 
     /** @param keyId selects an account on a server without keys; null for the default account */
-    RawOci(String url, @Nullable String keyId) {
+    public RawOci(String url, @Nullable String keyId) {
         this.url = url;
         this.keyId = keyId;
     }
