@@ -81,6 +81,9 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
                     "1,000 FIFO queues",
                     Kind.SQS,
                     on -> new Cycle(Queues.create(on, new SqsApi(true), 1000), 1, 100, Backlog.none())),
+            busyQueues(8, 128),
+            busyQueues(8, 512),
+            busyQueues(28, 512),
             rate("lambda", "Lambda: a trigger", Kind.POLYQUEUE, on -> Invocations.rate(on, TriggerPoller::new)),
             rate("lambda-loop", "Lambda: a client's loop", Kind.POLYQUEUE, on -> Invocations.rate(on, LoopPoller::new)),
             new Case(
@@ -107,6 +110,14 @@ record Case(String name, String title, Unit unit, Kind kind, Setup setup) {
 
     private static Case backlog(String name, String title, Api api, Supplier<Backlog> backlog) {
         return rate(name, title, Kind.BACKLOG, on -> new Cycle(Queues.create(on, api, 1), 1, 0, backlog.get()));
+    }
+
+    private static Case busyQueues(int queues, int clients) {
+        return rate(
+                "tens-%d-%d".formatted(queues, clients),
+                "Batches of 10: %d queues, %d clients".formatted(queues, clients),
+                Kind.SQS,
+                on -> new Cycle(Queues.createBalanced(on, SQS, queues), clients, 10, 0, Backlog.none()));
     }
 
     private static Workload sendInTens(Deployment deployment) throws IOException {

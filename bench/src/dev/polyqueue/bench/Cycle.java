@@ -14,17 +14,19 @@ import java.util.stream.Stream;
  */
 final class Cycle implements Workload {
 
-    private static final int PRODUCERS = 32;
-    private static final int CONSUMERS = 32;
-
-    /** How many requests the producers may be ahead of the consumers. */
-    private static final int LEAD = 10 * PRODUCERS;
-
+    private static final int DEFAULT_CLIENTS = 64;
+    private static final int MIN_LEAD = 320;
     private static final int WAIT_SECONDS = 2;
     private static final Duration LOST_AFTER = Duration.ofSeconds(30);
 
     private final Queues queues;
     private final Api api;
+    private final int producers;
+    private final int consumers;
+
+    /** How many requests the producers may be ahead of the consumers: at least one for each client. */
+    private final int lead;
+
     private final int batch;
     private final int messageGroups;
     private final Backlog backlog;
@@ -41,10 +43,20 @@ final class Cycle implements Workload {
     /** Messages that were acknowledged, and that no consumer is asking for yet. */
     private record Due(Api.Queue queue, String consumerGroup, int messages) {}
 
-    /** @param messageGroups 0 unless the queues are FIFO */
     Cycle(Queues queues, int batch, int messageGroups, Backlog backlog) throws Exception {
+        this(queues, DEFAULT_CLIENTS, batch, messageGroups, backlog);
+    }
+
+    /**
+     * @param clients the number of connections, half of which send
+     * @param messageGroups 0 unless the queues are FIFO
+     */
+    Cycle(Queues queues, int clients, int batch, int messageGroups, Backlog backlog) throws Exception {
         this.queues = queues;
         this.api = queues.api();
+        this.producers = clients / 2;
+        this.consumers = clients - producers;
+        this.lead = Math.max(MIN_LEAD, clients);
         this.batch = batch;
         this.messageGroups = messageGroups;
         this.backlog = backlog;
@@ -56,17 +68,17 @@ final class Cycle implements Workload {
         try (Client client = queues.deployment().connect()) {
             idleProducers.clear();
             idleConsumers.clear();
-            for (int i = 0; i < PRODUCERS; i++) {
+            for (int i = 0; i < producers; i++) {
                 idleProducers.add(new Producer(client.connect(i), i));
             }
-            for (int i = 0; i < CONSUMERS; i++) {
+            for (int i = 0; i < consumers; i++) {
                 idleConsumers.add(client.connect(i));
             }
             sending = true;
             lastReceive = System.nanoTime();
             dispatch();
             // until the producers have their full lead, they take more than their share of the server
-            long steady = deleted + (long) LEAD * batch;
+            long steady = deleted + (long) lead * batch;
             client.runUntil(() -> deleted >= steady);
             Measurement measurement = Measurement.ofRate(queues.deployment(), client, duration, () -> deleted);
             sending = false;
@@ -84,7 +96,7 @@ final class Cycle implements Workload {
         while (!due.isEmpty() && !idleConsumers.isEmpty()) {
             receive(idleConsumers.remove(), due.remove());
         }
-        while (sending && outstanding < (long) LEAD * batch && !idleProducers.isEmpty()) {
+        while (sending && outstanding < (long) lead * batch && !idleProducers.isEmpty()) {
             idleProducers.remove().send();
         }
     }
@@ -128,7 +140,7 @@ final class Cycle implements Workload {
 
         void send() {
             if (messageGroups > 0) {
-                group = group > 0 && group + PRODUCERS <= messageGroups ? group + PRODUCERS : index + 1;
+                group = group > 0 && group + producers <= messageGroups ? group + producers : index + 1;
             }
             Api.Queue queue = queues.list().get(sends++ % queues.list().size());
             List<Message> messages =

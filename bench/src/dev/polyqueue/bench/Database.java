@@ -47,8 +47,7 @@ record Database(String url) {
         try (Connection connection = connect();
                 Statement sql = connection.createStatement()) {
             List<Long> pids = numbers(sql, "SELECT pg_backend_pid()");
-            if (!numbers(sql, "SELECT oid FROM pg_extension WHERE extname = 'citus'")
-                    .isEmpty()) {
+            if (hasCitus(sql)) {
                 pids.addAll(numbers(sql, "SELECT result FROM run_command_on_workers($$" + CHECKPOINTER + "$$)"));
             }
             return pids.stream()
@@ -57,6 +56,34 @@ record Database(String url) {
                     .flatMap(process -> process.parent().stream())
                     .toList();
         }
+    }
+
+    /** The group IDs of the Citus workers that store messages; none on plain PostgreSQL. */
+    List<Long> workers() throws SQLException {
+        try (Connection connection = connect();
+                Statement sql = connection.createStatement()) {
+            return hasCitus(sql) ? numbers(sql, """
+                    SELECT DISTINCT groupid FROM pg_dist_placement JOIN pg_dist_shard USING (shardid)
+                    WHERE logicalrelid = 'delivery'::regclass
+                    """) : List.of();
+        }
+    }
+
+    /** The group ID of the Citus worker that stores a queue's messages. */
+    Long workerOf(String queueName) throws SQLException {
+        try (Connection connection = connect();
+                Statement sql = connection.createStatement()) {
+            return numbers(sql, """
+                    SELECT groupid FROM queue
+                    JOIN pg_dist_placement ON shardid = get_shard_id_for_distribution_column('delivery', id)
+                    WHERE name = %s
+                    """.formatted(sql.enquoteLiteral(queueName))).get(0);
+        }
+    }
+
+    private static boolean hasCitus(Statement sql) throws SQLException {
+        return !numbers(sql, "SELECT oid FROM pg_extension WHERE extname = 'citus'")
+                .isEmpty();
     }
 
     private static List<Long> numbers(Statement sql, String query) throws SQLException {

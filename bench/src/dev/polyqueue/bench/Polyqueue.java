@@ -32,6 +32,13 @@ final class Polyqueue implements Contender {
             description = "A JDBC URL with user and password, for PostgreSQL or Citus")
     private String databaseUrl;
 
+    @Option(
+            names = "--workers",
+            paramLabel = "N",
+            description = "Start a Citus cluster with N workers, or plain PostgreSQL for 0, and limit each node to "
+                    + ThrottledCluster.CPU_PERCENT + "%% of a core")
+    private Integer workers;
+
     @Option(names = "--servers", paramLabel = "N", description = "How many servers share the database")
     private int servers = 1;
 
@@ -97,6 +104,10 @@ final class Polyqueue implements Contender {
 
     @Override
     public void start(Deployment deployment) throws Exception {
+        if (workers != null && (workers < 0 || databaseUrl != null || running != null || delayMillis > 0)) {
+            throw new IllegalArgumentException(
+                    "--workers must be at least 0, and cannot be used with --database, --url or --delay");
+        }
         if (running != null) {
             ProcessHandle server = ProcessHandle.of(running.pid).orElseThrow();
             deployment.addServer(running.url, server);
@@ -106,6 +117,10 @@ final class Polyqueue implements Contender {
         Path data = deployment.data();
         if (databaseUrl != null) {
             deployment.setDatabase(new Database(databaseUrl));
+        } else if (workers != null) {
+            ThrottledCluster cluster = deployment.closeLater(new ThrottledCluster(workers));
+            deployment.setDatabase(cluster.awaitDatabase());
+            options.addAll(cluster.serverOptions());
         } else if (delayMillis > 0 || servers > 1) {
             // a server that starts its own PostgreSQL expects to be alone on it, and wakes no other
             EmbeddedPostgres postgres = deployment.closeLater(EmbeddedPostgres.start(data));

@@ -1,8 +1,10 @@
 package dev.polyqueue.bench;
 
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -23,6 +25,33 @@ record Queues(Deployment deployment, Api api, List<Api.Queue> list) {
                             .mapToObj(i -> api.createQueue(client, prefix + i))
                             .toList());
         }
+    }
+
+    /**
+     * Like {@link #create}, but on Citus each worker gets the same number of queues. Otherwise, with only a few queues,
+     * the hashes of their IDs would decide the result.
+     */
+    static Queues createBalanced(Deployment deployment, Api api, int count) throws IOException, SQLException {
+        Database database = deployment.database();
+        List<Long> workers = database == null ? List.of() : database.workers();
+        if (workers.isEmpty()) {
+            return create(deployment, api, count);
+        }
+        List<Long> vacancies = new ArrayList<>();
+        IntStream.range(0, count).forEach(i -> vacancies.add(workers.get(i % workers.size())));
+        List<Api.Queue> queues = new ArrayList<>();
+        try (Client client = deployment.connect()) {
+            while (!vacancies.isEmpty()) {
+                String name = "bench-" + UUID.randomUUID();
+                Api.Queue queue = api.createQueue(client, name);
+                if (vacancies.remove(database.workerOf(name))) {
+                    queues.add(queue);
+                } else {
+                    client.call(api.deleteQueue(queue));
+                }
+            }
+        }
+        return new Queues(deployment, api, queues);
     }
 
     Api.Queue first() {
