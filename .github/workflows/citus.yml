@@ -1,4 +1,4 @@
-# The tests on a Citus cluster of a coordinator and two workers, from Citus's official image. See
+# The tests on a Citus cluster of a coordinator and three workers, from Citus's official image. See
 # docs/operations/scaling.md.
 name: citus
 on:

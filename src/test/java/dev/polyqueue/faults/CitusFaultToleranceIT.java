@@ -19,6 +19,6 @@ class CitusFaultToleranceIT {
     @Timeout(value = 1, unit = TimeUnit.DAYS) // the length is a setting, and every wait has its own deadline
     void noFaultBreaksARule() throws Exception {
         CitusCluster citus = CitusCluster.get();
-        new FaultRuns(Fault.ON_CITUS).run(seed -> new CitusStorage(citus));
+        new FaultRuns(Fault.ON_CITUS).run(seed -> new CitusStorage(citus, seed));
     }
 }

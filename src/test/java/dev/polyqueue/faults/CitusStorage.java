@@ -8,10 +8,18 @@ import dev.polyqueue.testing.TestDatabase;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
 
-/** A database on a Citus cluster. It begins with one worker. Servers take the nodes in turn, the coordinator too. */
+/** A database on a Citus cluster. It begins with two workers, and a third joins. */
 final class CitusStorage implements Storage {
+
+    /** What a server lists as its nodes. Servers take these in turn, and the seed decides which comes first. */
+    private enum Listing {
+        COORDINATOR,
+        ONE_WORKER,
+        ALL_WORKERS
+    }
 
     private static final String TERMINATE = """
             SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = ? AND backend_type = 'client backend'
@@ -24,14 +32,17 @@ final class CitusStorage implements Storage {
 
     private final CitusCluster citus;
     private final TestDatabase database;
-    private final List<CitusCluster.Node> nodes;
-    private int servers;
+    private final List<CitusCluster.Node> workers;
+    private final Random random;
+    private long turn;
 
-    CitusStorage(CitusCluster citus) {
+    CitusStorage(CitusCluster citus, long seed) {
         this.citus = citus;
-        this.nodes = new ArrayList<>(List.of(worker(0), citus.coordinator()));
+        this.workers = new ArrayList<>(citus.workers().subList(0, 2));
+        this.random = new Random(seed);
+        this.turn = seed;
         database = citus.newPlainDatabase();
-        citus.install(database, List.of(worker(0)));
+        citus.install(database, workers);
     }
 
     @Override
@@ -40,31 +51,68 @@ final class CitusStorage implements Storage {
     }
 
     @Override
-    public Optional<TestDatabase> nextNode() {
-        return Optional.of(citus.on(nodes.get(servers++ % nodes.size()), database.name()));
+    public List<TestDatabase> nextNodes() {
+        List<CitusCluster.Node> nodes = switch (Listing.values()[Math.floorMod(turn++, Listing.values().length)]) {
+            case COORDINATOR -> List.of(citus.coordinator());
+            case ONE_WORKER -> List.of(anyWorker());
+            case ALL_WORKERS -> workers;
+        };
+        return nodes.stream().map(node -> citus.on(node, database.name())).toList();
     }
 
     @Override
     public void inject(Fault fault, Schedule.Step step) throws SQLException, InterruptedException {
-        int victim = step.dropsData() ? 1 : 0; // either will do, as long as the seed decides
         switch (fault) {
             case TERMINATED_CONNECTIONS ->
-                nodes.forEach(node -> control(node).jdbc().queryForList(TERMINATE, database.name()));
+                Stream.concat(workers.stream(), Stream.of(citus.coordinator()))
+                        .forEach(node -> control(node).jdbc().queryForList(TERMINATE, database.name()));
             case DATABASE_CRASH -> HaltedNode.kill(control(citus.coordinator())).close();
-            case WORKER_KILL -> last(HaltedNode.kill(control(worker(victim))), step);
-            case WORKER_PAUSE -> last(HaltedNode.freeze(control(worker(victim))), step);
-            case WORKER_JOIN -> {
-                citus.add(database, worker(1));
-                nodes.add(1, worker(1));
-                database.jdbc().execute("SELECT rebalance_table_shards(rebalance_strategy => 'by_shard_count')");
-                assertThat(shards(worker(1))).as("shards of the new worker").isNotEmpty();
-            }
+            case WORKER_KILL -> last(HaltedNode.kill(control(anyWorker())), step);
+            case WORKER_PAUSE -> last(HaltedNode.freeze(control(anyWorker())), step);
+            case WORKER_JOIN -> join(citus.workers().get(workers.size()));
+            case WORKER_DRAIN -> drainAndRefill(anyWorker());
             case SHARD_MOVES -> {
-                List<Long> first = shards(worker(0));
-                move(shards(worker(1)), worker(1), worker(0));
-                move(first, worker(0), worker(1));
+                for (int round = 0; round < workers.size(); round++) {
+                    rotateShards();
+                }
             }
             default -> throw new IllegalArgumentException(fault.name());
+        }
+    }
+
+    private void join(CitusCluster.Node worker) {
+        citus.add(database, worker);
+        workers.add(worker);
+        rebalanceOnto(worker);
+    }
+
+    /** The worker stays in the cluster, because servers may list it, and later faults should find shards on it. */
+    private void drainAndRefill(CitusCluster.Node worker) {
+        CitusCluster.dropOrphanedShards(database);
+        database.jdbc()
+                .queryForList(
+                        "SELECT citus_drain_node(?, ?, rebalance_strategy => 'by_shard_count')",
+                        worker.host(),
+                        worker.port());
+        assertThat(shards(worker)).as("the drained worker's shards").isEmpty();
+        database.jdbc()
+                .queryForList(
+                        "SELECT citus_set_node_property(?, ?, 'shouldhaveshards', true)", worker.host(), worker.port());
+        rebalanceOnto(worker);
+    }
+
+    private void rebalanceOnto(CitusCluster.Node worker) {
+        CitusCluster.dropOrphanedShards(database);
+        database.jdbc().execute("SELECT rebalance_table_shards(rebalance_strategy => 'by_shard_count')");
+        assertThat(shards(worker)).as("the worker's shards after rebalancing").isNotEmpty();
+    }
+
+    /** Moves every shard to the next worker. */
+    private void rotateShards() {
+        CitusCluster.dropOrphanedShards(database);
+        List<List<Long>> before = workers.stream().map(this::shards).toList();
+        for (int i = 0; i < workers.size(); i++) {
+            move(before.get(i), workers.get(i), workers.get((i + 1) % workers.size()));
         }
     }
 
@@ -89,8 +137,8 @@ final class CitusStorage implements Storage {
                         to.port()));
     }
 
-    private CitusCluster.Node worker(int index) {
-        return citus.workers().get(index);
+    private CitusCluster.Node anyWorker() {
+        return workers.get(random.nextInt(workers.size()));
     }
 
     private TestDatabase control(CitusCluster.Node node) {

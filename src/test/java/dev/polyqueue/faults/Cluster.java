@@ -45,10 +45,11 @@ final class Cluster implements AutoCloseable {
         TcpProxy toDatabase = TcpProxy.to(database);
         List<TcpProxy> network = new ArrayList<>(List.of(toDatabase));
         Map<String, String> environment = new HashMap<>(SETTINGS);
-        storage.nextNode().map(TcpProxy::to).ifPresent(toNode -> {
+        for (TestDatabase citusNode : storage.nextNodes()) {
+            TcpProxy toNode = TcpProxy.to(citusNode);
             network.add(toNode);
-            environment.put("POLYQUEUE_DATABASE_NODES", "127.0.0.1:" + toNode.port());
-        });
+            environment.merge("POLYQUEUE_DATABASE_NODES", "127.0.0.1:" + toNode.port(), "%s,%s"::formatted);
+        }
         int number = nodes.size() + 1;
         environment.put("POLYQUEUE_LAMBDA_ENDPOINT", startEndpoint(number));
         Node node = new Node(

@@ -31,7 +31,12 @@ enum Fault {
     WORKER_KILL(0),
     /** A Citus worker is frozen with SIGSTOP. */
     WORKER_PAUSE(0),
-    /** Every shard moves to the other Citus worker. */
+    /** A Citus worker is drained, and then gets its share of the shards again. */
+    WORKER_DRAIN(0),
+    /**
+     * Every shard visits all Citus workers in turn. Whichever worker a server uses, every queue and dead-letter queue
+     * therefore moves to it, away from it, and between the other two.
+     */
     SHARD_MOVES(0);
 
     static final List<Fault> ON_POSTGRES = List.copyOf(EnumSet.range(KILL, DATABASE_CRASH));

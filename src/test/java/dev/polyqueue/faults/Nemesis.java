@@ -68,8 +68,14 @@ final class Nemesis {
 
     private void inject(Fault fault, Step step) throws SQLException, InterruptedException {
         List<Node> affected = switch (fault) {
-            case JOIN, TERMINATED_CONNECTIONS, DATABASE_CRASH, WORKER_JOIN, WORKER_KILL, WORKER_PAUSE, SHARD_MOVES ->
-                running();
+            case JOIN,
+                    TERMINATED_CONNECTIONS,
+                    DATABASE_CRASH,
+                    WORKER_JOIN,
+                    WORKER_KILL,
+                    WORKER_PAUSE,
+                    WORKER_DRAIN,
+                    SHARD_MOVES -> running();
             default -> List.of(running.get(step.server()));
         };
         unhealed.add(new Strike(fault, affected, history.now()));
@@ -118,7 +124,7 @@ final class Nemesis {
                     letPass(BETWEEN_REPETITIONS);
                 }
             }
-            case DATABASE_CRASH, WORKER_JOIN, WORKER_KILL, WORKER_PAUSE, SHARD_MOVES ->
+            case DATABASE_CRASH, WORKER_JOIN, WORKER_KILL, WORKER_PAUSE, WORKER_DRAIN, SHARD_MOVES ->
                 cluster.storage().inject(fault, step);
         }
     }

@@ -10,7 +10,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 
 /** A database on the bundled PostgreSQL. */
 final class PostgresStorage implements Storage {
@@ -32,8 +32,8 @@ final class PostgresStorage implements Storage {
     }
 
     @Override
-    public Optional<TestDatabase> nextNode() {
-        return Optional.empty();
+    public List<TestDatabase> nextNodes() {
+        return List.of();
     }
 
     @Override

@@ -40,7 +40,7 @@ record Schedule(long seed, List<Step> steps) {
         List<Fault> faults = new ArrayList<>(kinds);
         do {
             Collections.shuffle(faults, random);
-            if (faults.remove(Fault.WORKER_JOIN)) { // the other faults need two workers
+            if (faults.remove(Fault.WORKER_JOIN)) { // the other faults need all workers
                 faults.add(0, Fault.WORKER_JOIN);
             }
         } while (!isPossible(faults));

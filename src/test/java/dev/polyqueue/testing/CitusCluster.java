@@ -1,5 +1,7 @@
 package dev.polyqueue.testing;
 
+import static org.awaitility.Awaitility.await;
+
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +29,11 @@ public final class CitusCluster {
     private static final String IMAGE = "citusdata/citus:13.2.0"; // same as in compose.citus.yml
     private static final int PORT = 5432;
 
+    /** With fewer, no shard can move between two workers while a third uses it. */
+    private static final int WORKERS = 3;
+
     /** Enough for each worker to have several, and few enough to be created quickly. */
-    private static final int SHARDS = 4;
+    private static final int SHARDS = 2 * WORKERS;
 
     /**
      * A PostgreSQL server of the cluster.
@@ -117,6 +122,14 @@ public final class CitusCluster {
                 """, (row, n) -> node(row.getString(1), row.getInt(2)), queueName);
     }
 
+    /** Drops the copies that moved shards have left behind. A shard cannot return to a worker that still has one. */
+    public static void dropOrphanedShards(TestDatabase database) {
+        await("Citus to drop the old copies of moved shards").until(() -> {
+            database.jdbc().execute("CALL citus_cleanup_orphaned_resources()");
+            return database.jdbc().queryForList("SELECT 1 FROM pg_dist_cleanup").isEmpty();
+        });
+    }
+
     private Node node(String host, int port) {
         return nodes.stream()
                 .filter(node -> node.host().equals(host) && node.port() == port)
@@ -156,8 +169,8 @@ public final class CitusCluster {
                 .query(
                         "SELECT nodename, nodeport FROM pg_dist_node WHERE noderole = 'primary' ORDER BY groupid",
                         (row, n) -> new Node(row.getString(1), row.getInt(2), row.getString(1) + ":" + row.getInt(2))));
-        if (nodes.size() < 3) {
-            throw new IllegalStateException("pg_dist_node must list the coordinator and two workers, not " + nodes);
+        if (nodes.size() < 1 + WORKERS) {
+            throw new IllegalStateException("pg_dist_node must list the coordinator and three workers, not " + nodes);
         }
         String coordinator = URI.create(url.substring("jdbc:".length())).getAuthority();
         nodes.set(0, new Node(nodes.get(0).host(), nodes.get(0).port(), coordinator));
@@ -168,7 +181,7 @@ public final class CitusCluster {
 
     private static CitusCluster inContainers() {
         Network network = Network.newNetwork();
-        List<PostgreSQLContainer> containers = Stream.of("coordinator", "worker-1", "worker-2")
+        List<PostgreSQLContainer> containers = Stream.of("coordinator", "worker-1", "worker-2", "worker-3")
                 .map(name -> container(network, name))
                 .toList();
         Startables.deepStart(containers).join();
