@@ -123,7 +123,7 @@ export class QueueScreen extends Component {
     const route = this.route();
     return [
       this.heading(queue),
-      queue.groups.some((group) => !group.counts) && staleCountsNotice(queue),
+      queue.groups.some((group) => group.visible === undefined) && staleCountsNotice(queue),
       queue.groups.length > 1 && this.groupMenu(queue),
       this.tabs(queue),
       this.view(queue) ??

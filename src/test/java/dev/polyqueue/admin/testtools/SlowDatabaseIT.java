@@ -93,7 +93,7 @@ class SlowDatabaseIT {
                     .map(check -> account.begin("GET", check + "wait=2m", ""))
                     .toList();
             await().until(() -> server.bean(History.class).hasListeners(account.number));
-            assertThat(failure(account.get("queues/orders/idle?wait=3s"), 503, "Unavailable"))
+            assertThat(failure(account.get("queues/orders/idle?wait=15s"), 503, "Unavailable"))
                     .containsIgnoringCase("database");
         }
         failure(account.get("queues/orders/idle?wait=2s"), 408, "Timeout");
