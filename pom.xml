@@ -52,13 +52,16 @@
     <!-- both leave out the tests marked @Slow, except in the profiles "ci" and "named-tests" -->
     <excludedGroups>slow</excludedGroups>
     <test.full-size>false</test.full-size>
+    <!-- with Maven and PostgreSQL, the quick tests fit in 4 GB. Slow and full-size tests get the large heap -->
+    <test.heap>1400m</test.heap>
+    <test.large-heap>2500m</test.large-heap>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- these variables must be hidden before a JVM starts; the class TestEnvironment hides the rest -->
     <test.hidden>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.hidden>
     <!-- Tests load a lot of code but run it only briefly, so they use only the quick compiler. Spring Boot's metrics
          keep soft references to stopped servers, which would fill the heap -->
     <argLine>
-      -Dtest.full-size=${test.full-size} -Xms1g -Xmx2500m -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
+      -Dtest.full-size=${test.full-size} -Xms1g -Xmx${test.heap} -XX:+UseSerialGC -XX:MetaspaceSize=500m -XX:SoftRefLRUPolicyMSPerMB=20
       -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -Djava.util.concurrent.ForkJoinPool.common.parallelism=2
       --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
@@ -770,6 +773,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <test.heap>${test.large-heap}</test.heap>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
       <build>
@@ -812,6 +816,7 @@
       </activation>
       <properties>
         <test.full-size>true</test.full-size>
+        <test.heap>${test.large-heap}</test.heap>
       </properties>
       <build>
         <plugins>
@@ -849,6 +854,7 @@
       <id>ci</id>
       <properties>
         <excludedGroups/>
+        <test.heap>${test.large-heap}</test.heap>
       </properties>
       <build>
         <plugins>
