@@ -88,7 +88,7 @@ class UndeclaredSettingsIT {
     private String apply(String text, CapturedOutput output) {
         TestServer server = SharedServer.EXCLUSIVE.get();
         int before = output.length();
-        TestServer.withoutLosingLogs(() -> QueueFileFixture.apply(server, file("q.yaml", text)));
+        QueueFileFixture.apply(server, file("q.yaml", text));
         return output.toString().substring(before);
     }
 

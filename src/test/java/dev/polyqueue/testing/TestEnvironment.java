@@ -52,6 +52,7 @@ public final class TestEnvironment implements LauncherSessionListener {
             variables.put("npm_config_userconfig", Path.of(usersHome, ".npmrc").toString()); // may name a registry
             variables.put(ISOLATED, "true");
         }
+        SharedLoggingSystem.install();
     }
 
     /** Returns the maps behind {@link System#getenv}, because Java has no API for changing its own environment. */

@@ -76,16 +76,6 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** Runs a step whose log a test reads. Spring Boot drops all log events while a new server sets up its logging. */
-    public static void withoutLosingLogs(Runnable step) {
-        LOGGING.lock();
-        try {
-            step.run();
-        } finally {
-            LOGGING.unlock();
-        }
-    }
-
     /**
      * The value for {@code spring.autoconfigure.exclude}: they are on the class path of the tests, but not on that of
      * the server.
