@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.platform.settings.InvalidSettingException;
+import dev.polyqueue.testing.ServerProcess;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ServerSocket;
@@ -39,11 +40,8 @@ class ServerPortTest {
     }
 
     @Test
-    void checkingAFreePortDoesNotOccupyIt() throws IOException {
-        int free;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            free = socket.getLocalPort();
-        }
+    void checkingAFreePortDoesNotOccupyIt() {
+        int free = ServerProcess.freePort();
         new ServerPort(free, null).checkFree();
         assertThatCode(() -> new ServerSocket(free).close()).doesNotThrowAnyException();
     }

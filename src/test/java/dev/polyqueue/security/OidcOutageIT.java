@@ -10,12 +10,12 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.polyqueue.testing.ServerProcess;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -42,16 +42,10 @@ class OidcOutageIT {
 
     private final RSAKey key = new RSAKeyGenerator(2048).keyID("test").generate();
     private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
-    private final int port = freePort();
+    private final int port = ServerProcess.freePort();
     private volatile boolean silent = true;
 
-    OidcOutageIT() throws JOSEException, IOException {}
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
+    OidcOutageIT() throws JOSEException {}
 
     @Test
     void theServerStartsWithoutItsProviderAndLoginsWorkOnceItIsBack() throws IOException {

@@ -39,7 +39,7 @@ public final class FunctionEndpoint implements AutoCloseable {
     private static final int BACKLOG = 200;
 
     private final ServerSocket server;
-    private final int port;
+    private final int port = ServerProcess.freePort();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final List<Invocation> invocations = new CopyOnWriteArrayList<>();
@@ -152,7 +152,7 @@ public final class FunctionEndpoint implements AutoCloseable {
         }
     }
 
-    /** Starts an endpoint on a free port. */
+    /** Starts an endpoint on a port that no other test has had. */
     public FunctionEndpoint() {
         this(true);
     }
@@ -160,10 +160,12 @@ public final class FunctionEndpoint implements AutoCloseable {
     private FunctionEndpoint(boolean listening) {
         try {
             server = new ServerSocket();
-            // Binding would reserve the port too, but macOS then ignores connections instead of refusing them
-            port = listening ? listen(0) : ServerProcess.freePort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+        // Binding would reserve the port too, but macOS then ignores connections instead of refusing them
+        if (listening) {
+            start();
         }
     }
 
@@ -174,7 +176,8 @@ public final class FunctionEndpoint implements AutoCloseable {
 
     public void start() {
         try {
-            listen(port);
+            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), BACKLOG);
+            threads.execute(this::accept);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -236,12 +239,6 @@ public final class FunctionEndpoint implements AutoCloseable {
 
     public int openConnections() {
         return open.size();
-    }
-
-    private int listen(int wanted) throws IOException {
-        server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted), BACKLOG);
-        threads.execute(this::accept);
-        return server.getLocalPort();
     }
 
     private void accept() {

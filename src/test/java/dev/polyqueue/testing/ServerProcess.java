@@ -8,7 +8,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -327,13 +328,17 @@ public final class ServerProcess implements AutoCloseable {
 
     /**
      * Returns a free port that no other test gets. It is below the range from which operating systems assign ports,
-     * because a server binds it only many seconds later.
+     * because a server binds it only many seconds later. Endpoints need one too: a shared server remembers which URLs
+     * have answered, counts requests by URL, and keeps retrying those of finished tests.
      */
     public static int freePort() {
         for (int attempt = 0; attempt < PORT_COUNT; attempt++) {
             int port = FIRST_PORT + NEXT_PORT.getAndIncrement() % PORT_COUNT;
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
+            // A listening socket would keep the port taken while a child process that is just starting has a copy
+            try (Socket socket = new Socket()) {
+                socket.setReuseAddress(true);
+                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+                return port;
             } catch (IOException inUse) {
                 // try the next one
             }

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.polyqueue.testing.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -61,7 +62,7 @@ public final class Receiver implements AutoCloseable {
     }
 
     Receiver(@Nullable SSLContext tls, InetAddress host) {
-        InetSocketAddress address = new InetSocketAddress(host, 0);
+        InetSocketAddress address = new InetSocketAddress(host, ServerProcess.freePort());
         try {
             server = tls == null ? HttpServer.create(address, 100) : HttpsServer.create(address, 100);
         } catch (IOException e) {
