@@ -25,7 +25,6 @@ import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -212,8 +211,7 @@ class BulkTasksIT {
     }
 
     private BulkTask ended(BulkTask task) {
-        return await().atMost(60, TimeUnit.SECONDS)
-                .until(
+        return await().until(
                         () -> tasks.find(task.id()).orElseThrow(),
                         found -> !Set.of(Status.SELECTING, Status.SELECTED, Status.RUNNING)
                                 .contains(found.status()));

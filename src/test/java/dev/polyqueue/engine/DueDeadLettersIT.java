@@ -133,13 +133,13 @@ class DueDeadLettersIT {
      * @param exhaust receives a message for the last time, and returns when it becomes due
      */
     private void assertPrompt(Route route, LongSupplier exhaust) {
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> IntStream.range(0, 2).allMatch(round -> {
-                    long dueAt = exhaust.getAsLong();
-                    assertThat(get(receiving(route.target, route.deadLetters, HOUR, 15_000)))
-                            .hasSize(1);
-                    return engine.clock.now() - dueAt < PROMPT_MILLIS;
-                }));
+        engine.clock.release();
+        await().until(() -> IntStream.range(0, 2).allMatch(round -> {
+            long dueAt = exhaust.getAsLong();
+            assertThat(get(receiving(route.target, route.deadLetters, HOUR, 15_000)))
+                    .hasSize(1);
+            return engine.clock.now() - dueAt < PROMPT_MILLIS;
+        }));
     }
 
     @ParameterizedTest

@@ -35,6 +35,7 @@ import dev.polyqueue.engine.queue.QueueSettings.Redrive;
 import dev.polyqueue.engine.queue.Revision;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.AccountClock;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
@@ -76,9 +77,11 @@ final class EngineFixture {
         this.clock = new AccountClock(server.bean(ClockRegistry.class), account);
     }
 
-    /** In an account of its own, whose clock can be moved, on the server that all tests share. */
+    /** In an account of its own, whose clock moves only when the test moves it, on the server that all tests share. */
     static EngineFixture withClock() {
-        return new EngineFixture(TestServer.shared(), Long.toString(ACCOUNTS.incrementAndGet()));
+        EngineFixture engine = new EngineFixture(TestServer.shared(), Long.toString(ACCOUNTS.incrementAndGet()));
+        engine.clock.freeze();
+        return engine;
     }
 
     QueueKey newKey(Provider provider) {
@@ -212,7 +215,7 @@ final class EngineFixture {
 
     static <T> T get(CompletableFuture<T> future) {
         try {
-            return future.get(20, TimeUnit.SECONDS);
+            return future.get(Patience.MILLIS, TimeUnit.MILLISECONDS);
         } catch (Exception e) {
             throw new AssertionError(e);
         }

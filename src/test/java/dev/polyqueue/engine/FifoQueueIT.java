@@ -174,6 +174,7 @@ class FifoQueueIT {
         assertThat(engine.receive(queue, 150)).hasSize(150);
         engine.clock.advance(Duration.ofMinutes(1));
         send(queue, "last", "behind");
+        engine.clock.advance(Duration.ofMillis(1)); // a group that has had its turn goes behind older ones only
 
         try (Connection other = TestServer.shared().database().connect();
                 Statement statement = other.createStatement()) {
@@ -249,6 +250,7 @@ class FifoQueueIT {
         Queue queue = engine.fifo();
         send(queue, "g", "a", "b", "c");
         send(queue, "h", "x");
+        engine.clock.advance(Duration.ofMillis(1)); // a group that has had its turn goes behind older ones only
         engine.change(queue, engine.receive(queue, 2).get(0).receipt(), 0, ReceiptRule.IN_FLIGHT);
         assertThat(engine.queries.peek(queue, queue.primary(), 10))
                 .extracting(peeked -> new String(peeked.message().body(), java.nio.charset.StandardCharsets.UTF_8))

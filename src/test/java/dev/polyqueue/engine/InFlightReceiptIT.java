@@ -34,7 +34,6 @@ class InFlightReceiptIT {
     @BeforeAll
     static void start() {
         engine = EngineFixture.withClock();
-        engine.clock.freeze();
     }
 
     @Test

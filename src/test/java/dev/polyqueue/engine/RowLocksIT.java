@@ -334,7 +334,7 @@ class RowLocksIT {
             MoveTaskService tasks = server.bean(MoveTaskService.class);
             Queue source = engine.standard();
             engine.send(source, "a", "b", "c");
-            engine.clock.freeze(); // at one message a second, the task then never ends
+            // The clock is frozen, so at one message a second, the task never ends
             String id =
                     tasks.start(source, engine.standard(), 1, 3).orElseThrow().id();
 

@@ -218,7 +218,7 @@ class SkipLockedIT {
     void aRedriveThatAnotherServerIsWorkingOnIsSkipped() {
         Queue source = engine.standard();
         engine.send(source, "a", "b", "c");
-        engine.clock.freeze(); // at one message a second, the task then never ends
+        // The clock is frozen, so at one message a second, the task never ends
         MoveTask task = moveTasks.start(source, engine.standard(), 1, 3).orElseThrow();
 
         assertSkippedWhileLocked("move_task", task.id());
@@ -229,7 +229,6 @@ class SkipLockedIT {
     void aBulkTaskThatAnotherServerIsWorkingOnIsSkipped() {
         Queue queue = engine.standard();
         engine.send(queue, "a", "b", "c");
-        engine.clock.freeze();
         BulkTask task = bulkTasks.create(queue, queue.primary(), BulkAction.DELETE, 1);
         bulkTasks.select(task, engine.positions(queue, queue.primary()));
         bulkTasks.selected(task);

@@ -25,7 +25,6 @@ class TakeBackIT {
     @BeforeAll
     static void start() {
         engine = EngineFixture.withClock();
-        engine.clock.freeze();
     }
 
     @ParameterizedTest

@@ -4,11 +4,11 @@ import com.oracle.bmc.queue.QueueAdminClient;
 import com.oracle.bmc.queue.model.CreateQueueDetails;
 import com.oracle.bmc.queue.requests.CreateQueueRequest;
 import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
+import dev.polyqueue.testing.Patience;
 import java.net.URI;
 import java.util.Map;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
@@ -23,7 +23,7 @@ public final class SdkClients {
                 .endpointOverride(URI.create(url))
                 .region(Region.of(region))
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, "secret")))
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .httpClientBuilder(Patience.awsHttpClient())
                 .build();
     }
 

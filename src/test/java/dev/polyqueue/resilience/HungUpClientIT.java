@@ -29,8 +29,6 @@ class HungUpClientIT {
     private static final int CLIENTS = 100;
     private static final int LONG_SECONDS = 600;
     private static final int SHORT_SECONDS = 2;
-    private static final Duration AT_ONCE = Duration.ofSeconds(10);
-    private static final Duration BEFORE_LONG = Duration.ofSeconds(30);
     private static final List<String> BODIES =
             IntStream.range(0, CLIENTS).mapToObj(i -> "message-" + i).toList();
 
@@ -72,7 +70,7 @@ class HungUpClientIT {
 
         BODIES.forEach(body -> fixture.send(queueUrl, body));
 
-        fixture.receiveAll(queueUrl, BODIES, AT_ONCE);
+        fixture.receiveAll(queueUrl, BODIES);
     }
 
     @Test
@@ -87,8 +85,7 @@ class HungUpClientIT {
 
         List<String> answers = new ArrayList<>();
         for (RawConnection other : others) {
-            answers.add(await().atMost(AT_ONCE)
-                    .pollInterval(Duration.ofMillis(1))
+            answers.add(await().pollInterval(Duration.ofMillis(1))
                     .until(other::read, Objects::nonNull)
                     .body());
             other.close();
@@ -113,7 +110,7 @@ class HungUpClientIT {
 
         BODIES.forEach(body -> fixture.send(queueUrl, body));
 
-        fixture.receiveAll(queueUrl, BODIES, BEFORE_LONG);
+        fixture.receiveAll(queueUrl, BODIES);
     }
 
     /** Uses a queue per client, so that a message returned by one client does not reach the next. */
@@ -138,6 +135,6 @@ class HungUpClientIT {
         System.out.printf(
                 "of %d clients that disconnected during delivery, %d had their message; %d messages went to others%n",
                 CLIENTS, delivered, CLIENTS - left.size());
-        left.forEach((url, body) -> fixture.receiveAll(url, List.of(body), BEFORE_LONG));
+        left.forEach((url, body) -> fixture.receiveAll(url, List.of(body)));
     }
 }

@@ -91,10 +91,10 @@ final class PollFixture implements AutoCloseable {
                 .messages();
     }
 
-    /** Receives all of these messages. Fails if one is missing after the given time. */
-    void receiveAll(String queueUrl, List<String> bodies, Duration time) {
+    /** Receives all of these messages. */
+    void receiveAll(String queueUrl, List<String> bodies) {
         Set<String> received = new HashSet<>();
-        await().atMost(time).pollInterval(TICK).untilAsserted(() -> {
+        await().pollInterval(TICK).untilAsserted(() -> {
             receive(queueUrl, 1).forEach(message -> received.add(message.body()));
             assertThat(received).containsAll(bodies);
         });

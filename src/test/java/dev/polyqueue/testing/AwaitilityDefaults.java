@@ -1,6 +1,5 @@
 package dev.polyqueue.testing;
 
-import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -11,11 +10,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class AwaitilityDefaults implements BeforeAllCallback {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
     @Override
     public void beforeAll(ExtensionContext context) {
-        Awaitility.setDefaultTimeout(TIMEOUT);
+        Awaitility.setDefaultTimeout(Patience.TIMEOUT);
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
     }
 }

@@ -8,7 +8,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -16,9 +15,6 @@ import java.util.concurrent.CompletableFuture;
  * A response is returned whatever its status, and a request that gets none throws {@link UncheckedIOException}.
  */
 public final class Http {
-
-    /** How long a request without its own timeout waits for the response to begin. A check may take two minutes. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** By default, the client would ask for an upgrade to HTTP/2, which the server never grants. */
     private static final HttpClient CLIENT =
@@ -65,7 +61,7 @@ public final class Http {
 
     private static HttpRequest withTimeout(HttpRequest request) {
         return HttpRequest.newBuilder(request, (name, value) -> true)
-                .timeout(request.timeout().orElse(TIMEOUT))
+                .timeout(request.timeout().orElse(Patience.TIMEOUT))
                 .build();
     }
 }

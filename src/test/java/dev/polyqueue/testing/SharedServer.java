@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -64,7 +65,7 @@ public enum SharedServer {
             "polyqueue.aws.lenient=true",
             "polyqueue.sns.public-base-url=http://sns.example:4566/",
             "polyqueue.sqs.in-flight-limit=3",
-            "polyqueue.sns.filter-timeout=20ms",
+            "polyqueue.sns.filter-timeout=200ms",
             "polyqueue.oci.work-request-delay=1h",
             "polyqueue.forwarded-headers=true",
             "polyqueue.oci.region=sa-saopaulo-1",
@@ -79,8 +80,13 @@ public enum SharedServer {
     private final Supplier<TestServer> server;
 
     SharedServer(Supplier<List<String>> properties) {
-        this.server =
-                SingletonSupplier.of(() -> TestServer.start(properties.get().toArray(String[]::new)));
+        this.server = SingletonSupplier.of(() -> start(properties.get()));
+    }
+
+    /** The tests' endpoints share this process, where a garbage collection can outlast the default of 5 s. */
+    private static TestServer start(List<String> properties) {
+        Stream<String> timeouts = Stream.of("polyqueue.push.timeout=20s", "polyqueue.invoke.connect-timeout=20s");
+        return TestServer.start(Stream.concat(timeouts, properties.stream()).toArray(String[]::new));
     }
 
     /** The running server. Tests must not close it. */

@@ -7,7 +7,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,7 +38,6 @@ public @interface UsesExclusiveServer {
             String accounts = SharedServer.EXCLUSIVE.get().url() + "/_polyqueue/accounts/default";
             HttpResponse<String> response = Http.send(Http.request(accounts)
                     .header("Content-Type", "application/json")
-                    .timeout(Duration.ofMinutes(1))
                     .DELETE());
             assertThat(response.statusCode()).as(response.body()).isEqualTo(204);
         }

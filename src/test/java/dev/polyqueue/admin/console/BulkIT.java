@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +21,6 @@ import tools.jackson.databind.JsonNode;
 
 /** What the console does with several messages: those that are selected, or all that match a search. */
 class BulkIT {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final ConsoleClient client = new ConsoleClient(TestServer.shared());
 
@@ -41,8 +38,7 @@ class BulkIT {
 
     private JsonNode ended(String queue, JsonNode task) {
         String path = "/" + queue + "/tasks/" + task.at("/id").stringValue();
-        return await().atMost(PATIENCE)
-                .until(
+        return await().until(
                         () -> client.get(path),
                         found -> List.of("completed", "cancelled", "failed")
                                 .contains(found.at("/status").stringValue()));
@@ -110,10 +106,9 @@ class BulkIT {
         assertThat(done.at("/status").stringValue()).isEqualTo("completed");
         assertThat(done.at("/done").intValue() + done.at("/changed").intValue())
                 .isEqualTo(done.at("/selected").intValue());
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(
-                                client.get("/used/messages?search=even&limit=1").at("/messages"))
-                        .isEmpty());
+        await().untilAsserted(() -> assertThat(
+                        client.get("/used/messages?search=even&limit=1").at("/messages"))
+                .isEmpty());
         assertThat(received).doesNotHaveDuplicates();
         assertThat(done.at("/done").intValue()
                         + received.stream()

@@ -28,8 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** The requests below {@code /_polyqueue/queues}, with queues prepared by official SDKs. */
 class ConsoleIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
     private final ConsoleClient client = new ConsoleClient(TestServer.shared());
 
     @Test
@@ -235,7 +233,7 @@ class ConsoleIT {
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString("{\"displayName\":\"" + name + "-c\",\"compartmentId\":\"any\"}")));
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             JsonNode first = list("search=ALL-" + client.account + "&limit=2");
             assertThat(first.at("/total").intValue()).isEqualTo(3);
             JsonNode second = list("search=ALL-" + client.account + "&limit=2&after="
@@ -257,7 +255,7 @@ class ConsoleIT {
     void countsAppearInTheList() {
         client.send(client.createQueue("counted"), "one", "two");
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             JsonNode queue = client.get("?search=counted").at("/queues/0");
             assertThat(queue.has("oldest")).isTrue();
             assertThat(queue.at("/visible").intValue()).isEqualTo(2);
@@ -272,7 +270,7 @@ class ConsoleIT {
         client.createQueue("dead");
         String queue = client.createQueueWithDeadLetters("failing", "dead");
         client.send(queue, "failed");
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             client.sqs.receiveMessage(request -> request.queueUrl(queue).visibilityTimeout(0));
             assertThat(bodies("/dead/messages")).containsExactly("failed");
         });
@@ -281,12 +279,10 @@ class ConsoleIT {
 
         assertThat(client.status("POST", "/dead/redrive")).isEqualTo(201);
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(bodies("/failing/messages")).containsExactly("failed"));
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(
-                                client.get("/dead").at("/redrive/status").stringValue())
-                        .isEqualTo("COMPLETED"));
+        await().untilAsserted(() -> assertThat(bodies("/failing/messages")).containsExactly("failed"));
+        await().untilAsserted(() -> assertThat(
+                        client.get("/dead").at("/redrive/status").stringValue())
+                .isEqualTo("COMPLETED"));
         assertThat(client.status("POST", "/failing/redrive")).isEqualTo(400);
         assertThat(client.status("DELETE", "/dead/redrive")).isEqualTo(204);
     }
@@ -363,7 +359,7 @@ class ConsoleIT {
         client.send(client.createQueue("aging"), "old");
         clocks.advance(client.account, Duration.ofDays(1));
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             Instant oldest = Instant.parse(client.get("/aging").at("/oldest").asString(Instant.EPOCH.toString()));
             assertThat(Duration.between(
                             oldest, Instant.ofEpochMilli(clocks.service().now())))

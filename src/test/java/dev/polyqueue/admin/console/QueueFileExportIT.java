@@ -25,6 +25,7 @@ import dev.polyqueue.engine.function.MappingDefinition;
 import dev.polyqueue.engine.function.RemoteFunction;
 import dev.polyqueue.engine.queue.Provider;
 import dev.polyqueue.engine.queue.QueueKey;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import dev.polyqueue.testing.TestUsers;
@@ -38,7 +39,6 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.lambda.model.FunctionResponseType;
@@ -281,7 +281,7 @@ class QueueFileExportIT {
                 .endpointOverride(URI.create(server.url()))
                 .region(Region.of(Sns.REGION))
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(account, "secret")))
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .httpClientBuilder(Patience.awsHttpClient())
                 .build();
     }
 

@@ -47,7 +47,7 @@ class ChannelPurgeIT {
 
         assertThat(purged("")).containsExactly("us");
         test.ociAdmin.deleteQueue(DeleteQueueRequest.builder().queueId(jobs).build());
-        assertThat(purged("&consumerGroup=primary&atLeast=3&wait=10s")).containsExactly("us", "eu", "no channel");
+        assertThat(purged("&consumerGroup=primary&atLeast=3&wait=60s")).containsExactly("us", "eu", "no channel");
         assertThat(purged("&consumerGroup=audit")).containsExactly("eu", "us", "no channel");
     }
 

@@ -233,7 +233,7 @@ class DeadLetterChecksIT {
                 DeleteQueueRequest.builder().queueId(test.ocid("jobs")).build());
 
         for (String type : List.of("expired", "purged")) {
-            assertThat(values(tools.get("events?queue=jobs&exactly=2&wait=10s&type=" + type), "consumerGroup"))
+            assertThat(values(tools.get("events?queue=jobs&exactly=2&wait=60s&type=" + type), "consumerGroup"))
                     .containsExactlyInAnyOrder("billing", "audit");
         }
     }

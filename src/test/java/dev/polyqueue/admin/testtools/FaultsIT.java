@@ -12,6 +12,7 @@ import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -553,7 +554,11 @@ class FaultsIT {
                 .region(Region.US_EAST_1)
                 .credentialsProvider(
                         StaticCredentialsProvider.create(AwsBasicCredentials.create(account.number, "secret")))
-                .httpClientBuilder(Apache5HttpClient.builder().maxConnections(50))
+                .httpClientBuilder(Apache5HttpClient.builder()
+                        .maxConnections(50)
+                        .connectionAcquisitionTimeout(Patience.TIMEOUT)
+                        .connectionTimeout(Patience.TIMEOUT)
+                        .socketTimeout(Patience.TIMEOUT))
                 .overrideConfiguration(options -> options.retryStrategy(retries))
                 .build();
     }

@@ -148,11 +148,11 @@ class NamesAndTypesIT {
         assertThat(published("7.5"))
                 .containsExactly("Number 7.5", "Number 007.500", "Number 75e-1", "String.Array [1, 7.5]")
                 .containsExactlyInAnyOrderElementsOf(
-                        values(tools.get("events?queue=orders&exactly=4&wait=10s"), "decodedBody"));
+                        values(tools.get("events?queue=orders&exactly=4&wait=60s"), "decodedBody"));
         assertThat(published("\"7.5\""))
                 .containsExactly("String 7.5", "String.Array [\"7.5\"]")
                 .containsExactlyInAnyOrderElementsOf(
-                        values(tools.get("events?queue=other&exactly=2&wait=10s"), "decodedBody"));
+                        values(tools.get("events?queue=other&exactly=2&wait=60s"), "decodedBody"));
         assertThat(failure(tools.get("events?topic=shop&type=published&atLeast=1&attribute.n=%228%22"), 408, "Timeout"))
                 .contains("attribute.n=8 (of type Number, not String)");
     }

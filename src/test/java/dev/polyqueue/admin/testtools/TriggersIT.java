@@ -173,9 +173,8 @@ class TriggersIT extends TriggerFixture {
 
         send("orders", "a");
 
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> endpoint.connections() > endpoint.invocations().size() + 1
-                        && endpoint.invocations().size() > 4);
+        await().until(() -> endpoint.connections() > endpoint.invocations().size() + 1
+                && endpoint.invocations().size() > 4);
         endpoint.answering(SUCCESS);
         awaitEvents("type=deleted", "type");
     }

@@ -18,6 +18,7 @@ import dev.polyqueue.engine.topic.Subscription.Endpoint;
 import dev.polyqueue.engine.topic.Topic.TopicDefinition;
 import dev.polyqueue.engine.topic.Topic.TopicKey;
 import dev.polyqueue.testing.AccountClock;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestServer;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +139,7 @@ final class TopicFixture {
 
     static <T> T get(CompletableFuture<T> future) {
         try {
-            return future.get(20, TimeUnit.SECONDS);
+            return future.get(Patience.MILLIS, TimeUnit.MILLISECONDS);
         } catch (Exception e) {
             throw new AssertionError(e);
         }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.engine.StoreUnavailableException;
 import dev.polyqueue.testing.LogCapture;
+import dev.polyqueue.testing.Patience;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
@@ -25,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which jobs share a transaction, and which run again when it fails. The transactions are made up. */
 class BatchExecutorTest {
 
-    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
     private static final String UNDEFINED_COLUMN = "42703";
 
     private static final class NamedJob extends Job<String> {
@@ -46,9 +46,7 @@ class BatchExecutorTest {
 
     private final Semaphore gate = new Semaphore(1);
     private volatile String commitFailure;
-    private volatile int preferredWriter;
-    private final Map<String, String> threads = new ConcurrentHashMap<>();
-    private BatchExecutor<NamedJob> executor = executor(MAX_WAIT);
+    private BatchExecutor<NamedJob> executor = executor(Patience.TIMEOUT);
 
     @RegisterExtension
     final LogCapture log = new LogCapture(BatchExecutor.class);
@@ -229,12 +227,12 @@ class BatchExecutorTest {
     }
 
     private void assertSucceeds(NamedJob job) {
-        assertThat(job.future()).succeedsWithin(MAX_WAIT).isEqualTo(job.name);
+        assertThat(job.future()).succeedsWithin(Patience.TIMEOUT).isEqualTo(job.name);
     }
 
     private void assertFails(NamedJob job) {
         assertThat(job.future())
-                .failsWithin(MAX_WAIT)
+                .failsWithin(Patience.TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(StoreUnavailableException.class);
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.testing.HeldLock;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -44,7 +44,7 @@ class SequenceServiceIT {
             });
         }
 
-        assertThat(raised).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(raised).succeedsWithin(Patience.TIMEOUT);
     }
 
     /** Cleaning up the discarded consumer group would delete the new one's messages. */

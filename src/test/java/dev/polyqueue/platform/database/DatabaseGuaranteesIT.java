@@ -10,6 +10,7 @@ import dev.polyqueue.engine.transaction.DiskSpace;
 import dev.polyqueue.engine.transaction.TransactionRunner;
 import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.testing.HeldLock;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -84,7 +85,7 @@ class DatabaseGuaranteesIT {
             assertThat(probe).failsWithin(Duration.ofMillis(500)).withThrowableOfType(TimeoutException.class);
         }
 
-        assertThat(probe).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(probe).succeedsWithin(Patience.TIMEOUT);
     }
 
     private static DatabaseMaintenance maintenance(TestDatabase database, Duration idleTimeout) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.NextMigration;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestDatabase;
 import dev.polyqueue.testing.TestPostgres;
@@ -14,7 +15,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -168,9 +168,9 @@ class SchemaIT {
                 Statement statement = frozen.createStatement()) {
             statement.execute("SELECT pg_advisory_lock(7814706, hashtext('public'))");
 
-            assertThat(Background.run(() -> migrate("db/schema-test", target))).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(Background.run(() -> migrate("db/schema-test", target))).succeedsWithin(Patience.TIMEOUT);
             assertThat(Background.run(() -> migrate("db/schema-test", in("other", target))))
-                    .succeedsWithin(Duration.ofMinutes(1));
+                    .succeedsWithin(Patience.TIMEOUT);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.polyqueue.platform.push;
 
 import dev.polyqueue.platform.AccountWarningLog;
-import java.time.Duration;
+import dev.polyqueue.testing.Patience;
 import java.util.List;
 import java.util.Map;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
@@ -19,7 +19,7 @@ public final class PushClients {
                 HostAllowList.of(List.of(), true),
                 SystemDefaultDnsResolver.INSTANCE,
                 Runnable::run,
-                Duration.ofSeconds(5),
+                Patience.TIMEOUT,
                 new AccountWarningLog());
         PushSettings defaults = new Binder(new MapConfigurationPropertySource(Map.of()))
                 .bindOrCreate("polyqueue.push", PushSettings.class);

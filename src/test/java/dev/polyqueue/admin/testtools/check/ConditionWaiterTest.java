@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.engine.concurrent.WorkerPool;
+import dev.polyqueue.testing.Patience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -23,18 +24,19 @@ class ConditionWaiterTest {
             ConditionWaiter waiter = new ConditionWaiter(history, pool);
             List<String> accounts = List.of("a", "b", "c", "d");
             List<CompletableFuture<Boolean>> waiting = accounts.stream()
-                    .map(account -> pool.submit(() -> waiter.until(Set.of(account), Duration.ofMinutes(1), met::get)))
+                    .map(account -> pool.submit(
+                            () -> waiter.until(Set.of(account), Patience.TIMEOUT.multipliedBy(2), met::get)))
                     .toList();
             await().until(() -> accounts.stream().allMatch(history::hasListeners));
 
             assertThatThrownBy(() -> waiter.until(Set.of("e"), Duration.ZERO, () -> true))
                     .hasMessageContaining(
                             "4 checks are already waiting, which is the limit. Run fewer tests in parallel");
-            assertThat(pool.submit(() -> "a reset")).succeedsWithin(Duration.ofSeconds(20));
+            assertThat(pool.submit(() -> "a reset")).succeedsWithin(Patience.TIMEOUT);
 
             met.set(true);
-            waiting.forEach(wait ->
-                    assertThat(wait).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(true));
+            waiting.forEach(
+                    wait -> assertThat(wait).succeedsWithin(Patience.TIMEOUT).isEqualTo(true));
             assertThat(accounts).noneMatch(history::hasListeners);
             assertThat(waiter.until(Set.of("e"), Duration.ZERO, () -> true)).isTrue();
         }

@@ -10,6 +10,7 @@ import com.aliyun.mns.common.http.ClientConfiguration;
 import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -84,6 +85,8 @@ public final class Mns {
     public static MNSClient client(String url, SignVersion signature, String keyId, String secret) {
         ClientConfiguration configuration = new ClientConfiguration();
         configuration.setSignatureVersion(signature);
+        configuration.setConnectionTimeout(Patience.MILLIS);
+        configuration.setSocketTimeout(Patience.MILLIS);
         return MNSClientBuilder.create()
                 .accountEndpoint(url)
                 .accessKeyId(keyId)

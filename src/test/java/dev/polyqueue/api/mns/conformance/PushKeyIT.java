@@ -17,7 +17,6 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
-import java.time.Duration;
 import java.util.Date;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -43,10 +42,9 @@ class PushKeyIT {
                         "INSERT INTO cluster_secret (name, content) VALUES ('mns-push-key', ?)",
                         keyOfEarlierVersions());
         try (TestServer server = TestServer.with(ApplicationRunner.class, storeOldKey, database)) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> database.jdbc()
-                            .queryForList("SELECT name FROM cluster_secret", String.class)
-                            .contains("push-key-2048"));
+            await().until(() -> database.jdbc()
+                    .queryForList("SELECT name FROM cluster_secret", String.class)
+                    .contains("push-key-2048"));
 
             assertSignsWith2048Bits(Mns.on(server));
             assertThat(certificate(server).getPublicKey())

@@ -8,7 +8,6 @@ import java.io.StringReader;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +25,6 @@ public final class RawMns {
 
     /** The namespace of responses, without a slash at its end. */
     public static final String NAMESPACE = "http://mns.aliyuncs.com/doc/v1";
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final String url;
     private final @Nullable String keyId;
@@ -176,7 +173,7 @@ public final class RawMns {
 
     /** A request without any header of MNS. */
     public HttpRequest.Builder bare(String target) {
-        HttpRequest.Builder request = Http.request(url + target).timeout(TIMEOUT);
+        HttpRequest.Builder request = Http.request(url + target);
         return keyId == null ? request : request.header("Authorization", "MNS " + keyId + ":unchecked");
     }
 

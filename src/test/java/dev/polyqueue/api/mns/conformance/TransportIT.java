@@ -9,6 +9,7 @@ import com.aliyun.mns.model.QueueMeta;
 import dev.polyqueue.api.mns.conformance.RawMns.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Patience;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest;
@@ -325,7 +326,7 @@ class TransportIT {
         String body = "<Message><MessageBody>x</MessageBody></Message>";
         for (String method : List.of("POST", "DELETE")) {
             try (Socket socket = new Socket("localhost", mns.server().port())) {
-                socket.setSoTimeout(2_500);
+                socket.setSoTimeout(Patience.SOCKET_MILLIS);
                 String head = method + " " + path + "/messages HTTP/1.1\r\nHost: x\r\nx-mns-version: 2015-06-06\r\n"
                         + "Expect: 100-continue\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n\r\n";
                 socket.getOutputStream().write(head.getBytes(StandardCharsets.ISO_8859_1));
@@ -340,7 +341,7 @@ class TransportIT {
 
     private String raw(String head) throws IOException {
         try (Socket socket = new Socket("localhost", mns.server().port())) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(Patience.SOCKET_MILLIS);
             socket.getOutputStream().write((head + "Connection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -8,6 +8,7 @@ import com.oracle.bmc.queue.QueueAdminClient;
 import com.oracle.bmc.queue.QueueClient;
 import com.oracle.bmc.retrier.RetryConfiguration;
 import com.oracle.bmc.util.CircuitBreakerUtils;
+import dev.polyqueue.testing.Patience;
 import java.security.Key;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -31,6 +32,8 @@ public final class Clients {
     private static final SimpleAuthenticationDetailsProvider CALLER = caller("ocid1.tenancy.oc1..tests");
 
     private static final ClientConfiguration ONCE = ClientConfiguration.builder()
+            .connectionTimeoutMillis(Patience.MILLIS)
+            .readTimeoutMillis(Patience.MILLIS)
             .retryConfiguration(RetryConfiguration.NO_RETRY_CONFIGURATION)
             .circuitBreakerConfiguration(CircuitBreakerUtils.getNoCircuitBreakerConfiguration())
             .build();

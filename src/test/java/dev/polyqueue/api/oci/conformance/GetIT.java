@@ -7,6 +7,7 @@ import com.oracle.bmc.queue.model.PutMessage;
 import dev.polyqueue.api.oci.conformance.RawOci.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Patience;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,7 +196,7 @@ class GetIT {
                 gets.add(CompletableFuture.supplyAsync(this::getUntilEmpty, threads));
             }
             assertThat(gets.stream()
-                            .flatMap(get -> get.orTimeout(60, TimeUnit.SECONDS).join().stream())
+                            .flatMap(get -> get.orTimeout(Patience.MILLIS, TimeUnit.MILLISECONDS).join().stream())
                             .toList())
                     .containsExactlyInAnyOrderElementsOf(
                             IntStream.range(0, 100).mapToObj(n -> "m" + n).toList());

@@ -19,9 +19,10 @@ import com.oracle.bmc.queue.requests.GetQueueRequest;
 import com.oracle.bmc.queue.requests.GetWorkRequestRequest;
 import com.oracle.bmc.queue.requests.UpdateQueueRequest;
 import com.oracle.bmc.waiter.FixedTimeDelayStrategy;
-import com.oracle.bmc.waiter.MaxAttemptsTerminationStrategy;
+import com.oracle.bmc.waiter.MaxTimeTerminationStrategy;
 import dev.polyqueue.api.oci.Tenancies;
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,7 +63,7 @@ public final class Oci {
         return Shared.OCI;
     }
 
-    /** Uses an account whose clock may be advanced by tests that hold the lock {@link #CLOCK}. */
+    /** Uses an account whose clock stands still. Only tests that hold the lock {@link #CLOCK} may move it. */
     public static Oci withClock() {
         return WithClock.OCI;
     }
@@ -145,7 +146,8 @@ public final class Oci {
                 GetWorkRequestRequest.builder().workRequestId(workRequestId).build();
         try {
             return admin.getWaiters()
-                    .forWorkRequest(request, new MaxAttemptsTerminationStrategy(1_000), new FixedTimeDelayStrategy(20))
+                    .forWorkRequest(
+                            request, new MaxTimeTerminationStrategy(Patience.MILLIS), new FixedTimeDelayStrategy(20))
                     .execute()
                     .getWorkRequest();
         } catch (Exception e) {
@@ -190,5 +192,9 @@ public final class Oci {
                 CALLER,
                 ACCOUNT,
                 new RawOci(TestServer.shared().url(), CALLER.getKeyId()));
+
+        static {
+            OCI.server.bean(ClockRegistry.class).freeze(ACCOUNT);
+        }
     }
 }

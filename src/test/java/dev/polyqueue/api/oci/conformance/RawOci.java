@@ -8,7 +8,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,6 @@ public final class RawOci {
     public static final String VERSION = "/20210201";
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final String url;
     private final @Nullable String keyId;
@@ -132,7 +130,7 @@ public final class RawOci {
     }
 
     public HttpRequest.Builder request(String path) {
-        HttpRequest.Builder request = Http.request(url + VERSION + path).timeout(TIMEOUT);
+        HttpRequest.Builder request = Http.request(url + VERSION + path);
         return keyId == null ? request : request.header("Authorization", "Signature keyId=\"" + keyId + "\"");
     }
 

@@ -30,6 +30,7 @@ import dev.polyqueue.engine.queue.WakeupNotifier;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.InMemoryMessageStore;
 import dev.polyqueue.testing.InMemoryMessageStore.RunningClaim;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.PlainQueue;
 import dev.polyqueue.testing.TestClock;
 import java.nio.charset.StandardCharsets;
@@ -498,7 +499,7 @@ class WaitListTest {
             assertThat(served).isNotDone();
             store.runClaims();
 
-            assertThat(served).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(served).succeedsWithin(Patience.TIMEOUT);
             assertThat(Stream.of(first, second)).allMatch(CompletableFuture::isDone);
             assertThat(third).isNotDone();
             assertThat(receivers.serve("another")).isDone();

@@ -13,6 +13,7 @@ import dev.polyqueue.engine.queue.ConsumerGroup;
 import dev.polyqueue.engine.queue.Queue;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
+import dev.polyqueue.testing.Patience;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -44,16 +45,15 @@ class CountCacheTest {
                     return slowCount.join();
                 });
         CompletableFuture<Void> counter = CompletableFuture.runAsync(
-                () -> await().atMost(Duration.ofMinutes(2)).until(() -> count().equals(NEXT)),
-                task -> new Thread(task).start());
+                () -> await().until(() -> count().equals(NEXT)), task -> new Thread(task).start());
         try {
-            assertThat(counting).succeedsWithin(Duration.ofMinutes(2));
+            assertThat(counting).succeedsWithin(Patience.TIMEOUT);
 
             assertThat(count()).isEqualTo(PREVIOUS);
         } finally {
             slowCount.complete(NEXT);
         }
-        assertThat(counter).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(counter).succeedsWithin(Patience.TIMEOUT);
     }
 
     private MessageCounts count() {

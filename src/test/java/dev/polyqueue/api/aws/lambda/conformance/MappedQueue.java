@@ -15,6 +15,7 @@ import dev.polyqueue.engine.testtools.AccountTime;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.testing.FunctionEndpoint;
+import dev.polyqueue.testing.Patience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,6 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** A queue and the endpoint of a function, in an account of their own whose clock is frozen. */
 final class MappedQueue implements AutoCloseable {
-
-    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     final Sns aws;
     final FunctionEndpoint function;
@@ -105,7 +104,7 @@ final class MappedQueue implements AutoCloseable {
 
     /** Waits until the mapping has done all that it can do at this time. */
     void awaitIdle() {
-        assertThat(pollers().awaitIdle(aws.account, MAX_WAIT).join()).isTrue();
+        assertThat(pollers().awaitIdle(aws.account, Patience.TIMEOUT).join()).isTrue();
     }
 
     void advance(Duration time) {

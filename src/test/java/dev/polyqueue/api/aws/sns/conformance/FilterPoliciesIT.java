@@ -114,13 +114,16 @@ class FilterPoliciesIT {
         String conditions = IntStream.range(0, 150)
                 .mapToObj(n -> "{\"cidr\":\"10.0." + n + ".0/24\"}")
                 .collect(joining(",", "{\"a\":[", "]}"));
-        own.subscribe(slow, "sqs", own.queue(), Map.of("FilterPolicyScope", "MessageBody", "FilterPolicy", conditions));
+        for (int i = 0; i < 30; i++) {
+            own.subscribe(
+                    slow, "sqs", own.queue(), Map.of("FilterPolicyScope", "MessageBody", "FilterPolicy", conditions));
+        }
         String addresses = "{\"a\":[" + "\"192.0.2.1\",".repeat(20_000) + "1]}";
 
         Sns.assertError(
                 429,
                 "Throttled",
-                "Rate exceeded. The filter policies of the topic took more than 20 ms.",
+                "Rate exceeded. The filter policies of the topic took more than 200 ms.",
                 () -> own.publish(slow, addresses));
 
         own.publish(slow, "{\"a\":1}");

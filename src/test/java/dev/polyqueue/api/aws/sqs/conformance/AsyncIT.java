@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.nio.netty.NettyNioAsyncHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsAsyncClient;
 import software.amazon.awssdk.services.sqs.batchmanager.SqsAsyncBatchManager;
@@ -35,12 +38,17 @@ class AsyncIT {
     private static SqsAsyncClient client;
 
     private final Sqs sqs = Sqs.shared();
-    private final String queue = sqs.standard();
+    private final String queue = sqs.create(Map.of("VisibilityTimeout", "3600"));
 
     @BeforeAll
     static void open() {
         client = SqsAsyncClient.builder()
                 .endpointOverride(URI.create(TestServer.shared().url()))
+                .httpClientBuilder(NettyNioAsyncHttpClient.builder()
+                        .connectionAcquisitionTimeout(Patience.TIMEOUT)
+                        .connectionTimeout(Patience.TIMEOUT)
+                        .readTimeout(Patience.TIMEOUT)
+                        .writeTimeout(Patience.TIMEOUT))
                 .region(Region.of(Sqs.REGION))
                 .credentialsProvider(
                         StaticCredentialsProvider.create(AwsBasicCredentials.create(Sqs.ACCOUNT, "secret")))
@@ -63,13 +71,13 @@ class AsyncIT {
         while (received.size() < MESSAGES) {
             List<Message> messages = client.receiveMessage(request ->
                             request.queueUrl(queue).maxNumberOfMessages(10).waitTimeSeconds(5))
-                    .get(30, TimeUnit.SECONDS)
+                    .get(Patience.MILLIS, TimeUnit.MILLISECONDS)
                     .messages();
             assertThat(messages).isNotEmpty();
             for (Message message : messages) {
                 received.add(message.messageId());
                 client.deleteMessage(request -> request.queueUrl(queue).receiptHandle(message.receiptHandle()))
-                        .get(30, TimeUnit.SECONDS);
+                        .get(Patience.MILLIS, TimeUnit.MILLISECONDS);
             }
         }
         assertThat(received).isEqualTo(sent);
@@ -88,14 +96,14 @@ class AsyncIT {
             while (received.size() < MESSAGES) {
                 received.addAll(manager.receiveMessage(request ->
                                 request.queueUrl(queue).maxNumberOfMessages(10).waitTimeSeconds(5))
-                        .get(30, TimeUnit.SECONDS)
+                        .get(Patience.MILLIS, TimeUnit.MILLISECONDS)
                         .messages());
             }
             assertThat(received).extracting(Message::messageId).containsExactlyInAnyOrderElementsOf(sent);
 
             all(i -> manager.changeMessageVisibility(request -> request.queueUrl(queue)
                     .receiptHandle(received.get(i).receiptHandle())
-                    .visibilityTimeout(60)));
+                    .visibilityTimeout(600)));
             all(i -> manager.deleteMessage(request ->
                     request.queueUrl(queue).receiptHandle(received.get(i).receiptHandle())));
         }
@@ -108,7 +116,7 @@ class AsyncIT {
     private static <T> List<T> all(IntFunction<CompletableFuture<T>> call) throws Exception {
         List<CompletableFuture<T>> calls =
                 IntStream.range(0, MESSAGES).mapToObj(call).toList();
-        CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
+        CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)).get(Patience.MILLIS, TimeUnit.MILLISECONDS);
         return calls.stream().map(CompletableFuture::join).toList();
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.api.aws.sqs.conformance.FifoModel.Entry;
 import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
-import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
 import dev.polyqueue.testing.TestSize;
@@ -14,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,11 +27,6 @@ class FifoModelIT {
     private final RawSqs.Caller http = new RawSqs(sqs.server).as(sqs.account, Sqs.REGION);
     private final FifoModel model = new FifoModel();
     private int sent;
-
-    @BeforeEach
-    void freezeClock() {
-        sqs.server.bean(ClockRegistry.class).freeze(sqs.account);
-    }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 20_261_130})

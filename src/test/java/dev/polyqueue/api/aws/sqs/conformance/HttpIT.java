@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -76,7 +77,7 @@ class HttpIT {
     void theExpect100ContinueHeaderIsSupported() throws IOException {
         byte[] body = "Action=SendMessage&MessageBody=hi".getBytes(StandardCharsets.US_ASCII);
         try (Socket socket = new Socket("localhost", TestServer.shared().port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(Patience.SOCKET_MILLIS);
             OutputStream out = socket.getOutputStream();
             InputStream in = socket.getInputStream();
             out.write(("POST " + path + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/x-www-form-urlencoded\r\n"
@@ -195,7 +196,7 @@ class HttpIT {
     })
     void requestsForOtherApisAreNotAnsweredBySqs(String method, String target, int status) throws IOException {
         try (Socket socket = new Socket("localhost", TestServer.shared().port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(Patience.SOCKET_MILLIS);
             socket.getOutputStream()
                     .write((method + " " + target + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));

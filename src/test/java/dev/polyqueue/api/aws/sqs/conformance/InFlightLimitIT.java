@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.SharedServer;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +77,7 @@ class InFlightLimitIT {
 
         received.forEach(message -> sqs.delete(queue, message));
 
-        assertThat(poll).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(poll).succeedsWithin(Patience.TIMEOUT);
         assertThat(poll.join()).extracting(Message::body).containsExactly("d");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.aws.sqs.conformance.RawSqs.Answer;
 import dev.polyqueue.testing.Contract;
 import dev.polyqueue.testing.Contract.Evidence;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -207,7 +208,7 @@ class JsonWireIT {
     @Contract(value = "1.1", evidence = Evidence.ASSUMED)
     void anOversizedContentLengthIsRefusedBeforeTheBodyArrives() throws IOException {
         try (Socket socket = new Socket("localhost", TestServer.shared().port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(Patience.SOCKET_MILLIS);
             OutputStream out = socket.getOutputStream();
             out.write(("POST / HTTP/1.1\r\nHost: x\r\nX-Amz-Target: AmazonSQS.SendMessage\r\n"
                             + "Content-Length: 99999999999\r\n\r\n{")

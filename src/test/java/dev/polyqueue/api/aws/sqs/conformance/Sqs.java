@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.polyqueue.engine.time.ClockRegistry;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.TestServer;
 import java.net.URI;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.retry.RetryMode;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -47,9 +47,11 @@ final class Sqs {
         return Shared.SQS;
     }
 
-    /** In an account of its own, whose clock can be moved, on the server that all tests share. */
+    /** In an account of its own, whose clock moves only when the test moves it, on the server that all tests share. */
     static Sqs withClock() {
-        return new Sqs(TestServer.shared(), Long.toString(ACCOUNTS.incrementAndGet()));
+        Sqs sqs = new Sqs(TestServer.shared(), Long.toString(ACCOUNTS.incrementAndGet()));
+        sqs.server.bean(ClockRegistry.class).freeze(sqs.account);
+        return sqs;
     }
 
     static Sqs on(TestServer server) {
@@ -65,7 +67,7 @@ final class Sqs {
                 .endpointOverride(URI.create(endpoint))
                 .region(Region.of(region))
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, "secret")))
-                .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(1)))
+                .httpClientBuilder(Patience.awsHttpClient())
                 .overrideConfiguration(configuration -> configuration.retryStrategy(RetryMode.STANDARD))
                 .build();
     }
