@@ -43,10 +43,11 @@ public enum SharedServer {
 
     /**
      * Has public base URLs, an endpoint for all functions, and the opposite of the default in the settings for
-     * strictness.
+     * strictness. A statement keeps waiting for a lock instead of starting over.
      */
     STRICT(() -> List.of(
             "polyqueue.sqs.strict=true",
+"polyqueue.database.lock-timeout=15s",
             "polyqueue.aws.public-base-url=https://q.example/queues/",
             "polyqueue.sns.enforce-queue-policies=true",
             "polyqueue.lambda.endpoint=" + SharedServer.NO_FUNCTION,

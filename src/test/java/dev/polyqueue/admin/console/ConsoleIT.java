@@ -134,10 +134,13 @@ class ConsoleIT {
             assertThat(bodies("/states/messages?state=inFlight&order=" + order)).containsExactly("received");
             assertThat(bodies("/states/messages?state=delayed&order=" + order)).containsExactly("delayed");
         }
-        JsonNode shown = client.get("/states");
-        assertThat(shown.at("/visible").intValue()).isEqualTo(1);
-        assertThat(shown.at("/inFlight").intValue()).isEqualTo(1);
-        assertThat(shown.at("/delayed").intValue()).isEqualTo(1);
+        // The console does not wait for a slow count
+await().untilAsserted(() -> {
+JsonNode shown = client.get("/states");
+        assertThat(shown.at("/visible").asInt(0)).isEqualTo(1);
+        assertThat(shown.at("/inFlight").asInt(0)).isEqualTo(1);
+        assertThat(shown.at("/delayed").asInt(0)).isEqualTo(1);
+});
     }
 
     @ParameterizedTest

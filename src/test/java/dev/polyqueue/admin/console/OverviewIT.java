@@ -136,10 +136,11 @@ class OverviewIT {
                         "consumerGroup review > deadLetterQueue review-dlq",
                         "topic news > queue mails",
                         "topic news > endpoint http://localhost:1/news");
-        assertThat(nodes.values())
+        // The console does not wait for a slow count
+await().untilAsserted(() -> assertThat(client.read("/diagram").at("/nodes").valueStream())
                 .filteredOn(node -> node.at("/name").stringValue().equals("review"))
-                .map(node -> node.at("/counts/visible").asInt())
-                .containsExactly(1);
+                .map(node -> node.at("/counts/visible").asInt(0))
+                .containsExactly(1));
         assertThat(client.read("/diagram?search=AUDIT").at("/nodes").valueStream())
                 .map(node -> node.at("/name").stringValue())
                 .containsExactlyInAnyOrder("audit", "orders", "dead");

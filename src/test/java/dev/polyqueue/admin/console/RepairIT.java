@@ -143,7 +143,9 @@ class RepairIT {
 
         assertThat(values(client.get("/orders").at("/groups"), "/displayName")).contains("billing-dlq");
         assertThat(values(client.read("/diagram").at("/nodes"), "/name")).contains("billing-dlq");
-        assertThat(values(client.read("/search?search=wrong").at("/results"), "/queue"))
+        // A slow search stops early
+JsonNode search = await().until(() -> client.read("/search?search=wrong"), page -> !page.has("next"));
+assertThat(values(search.at("/results"), "/queue"))
                 .containsExactlyInAnyOrder("orders", "billing-dlq");
         await().untilAsserted(() -> {
             JsonNode tail = client.read("/tail").at("/entries");

@@ -3,6 +3,9 @@ package dev.polyqueue.admin.testtools;
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.oracle.bmc.queue.responses.PurgeQueueResponse;
+import dev.polyqueue.testing.HeldLock;
+import dev.polyqueue.testing.SharedServer;
 import com.oracle.bmc.queue.model.MessageMetadata;
 import com.oracle.bmc.queue.model.PurgeQueueDetails;
 import com.oracle.bmc.queue.model.PutMessagesDetails;
@@ -22,7 +25,10 @@ import org.junit.jupiter.api.Test;
 /** The events of a purge that names OCI channels. */
 class ChannelPurgeIT {
 
-    private final CreatedAccount test = CreatedAccount.with("""
+    /** On other servers, a blocked purge soon starts over, and then deletes newer messages too. */
+    private final TestServer server = SharedServer.STRICT.get();
+
+    private final CreatedAccount test = CreatedAccount.on(server, """
             oci:
               compartmentId: shop
               queues:
@@ -52,19 +58,12 @@ class ChannelPurgeIT {
     }
 
     @Test
-    void aMessageThatIsPutDuringThePurgeIsNotRecordedAsPurgedIfItSurvives() {
+    void aMessageThatIsPutDuringThePurgeIsNotRecordedAsPurged() {
         putToChannel("us");
-        TestServer server = TestServer.shared();
-        long queueId = server.bean(QueueService.class)
-                .ofAccount(test.tools.number)
-                .get(0)
-                .id();
-        CompletableFuture<Boolean> purge;
-        try (HeldLock lock = HeldLock.on(server.database(), "delivery WHERE queue_id = " + queueId)) {
-            purge = lock.block(() -> {
-                purgeChannels("us");
-                return true;
-            });
+long queueId = server.bean(QueueService.class).ofAccount(test.tools.number).get(0).id();
+CompletableFuture<?> purge;
+try (HeldLock other = HeldLock.on(server.database(), "delivery WHERE queue_id = " + queueId)) {
+purge = other.block(() -> purgeChannels("us"));
 
             putToChannel("us");
         }
@@ -75,8 +74,8 @@ class ChannelPurgeIT {
         assertThat(purged("")).isNotEmpty().hasSize(2 - survivors.size());
     }
 
-    private void purgeChannels(String... channels) {
-        test.ociAdmin.purgeQueue(PurgeQueueRequest.builder()
+    private PurgeQueueResponse purgeChannels(String... channels) {
+return        test.ociAdmin.purgeQueue(PurgeQueueRequest.builder()
                 .queueId(jobs)
                 .purgeQueueDetails(PurgeQueueDetails.builder()
                         .purgeType(PurgeQueueDetails.PurgeType.Normal)

@@ -174,9 +174,10 @@ class ResetIT {
         assertThat(account.receive(queue)).isEmpty();
     }
 
+    /** Within a transaction, {@code pg_stat_activity} would miss a connection that the server has just opened. */
     private static boolean isBlocking(Statement statement) throws SQLException {
         try (ResultSet row = statement.executeQuery(
-                "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid)))")) {
+                "SELECT EXISTS (SELECT FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid)))")) {
             return row.next() && row.getBoolean(1);
         }
     }

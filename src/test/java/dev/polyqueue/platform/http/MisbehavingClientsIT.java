@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
 import dev.polyqueue.testing.Slow;
@@ -186,7 +187,7 @@ class MisbehavingClientsIT {
     @Test
     void aBodyThatTricklesIsCutOffAtItsDeadline() throws Exception {
         try (Socket client = connect(head("POST", queue, "Content-Length: 1000000"))) {
-            await().pollInterval(Duration.ofMillis(200))
+            await().atMost(Duration.ofMillis(Patience.SOCKET_MILLIS)).pollInterval(Duration.ofMillis(200))
                     .untilAsserted(() -> assertThatIOException().isThrownBy(() -> write(client, "x")));
         }
     }
@@ -195,7 +196,7 @@ class MisbehavingClientsIT {
     void aZipThatTricklesIsCutOffAtItsDeadline() throws Exception {
         try (Socket client =
                 connect(head("POST", "/2015-03-31/functions", "Content-Length: 60000000") + "{\"ZipFile\":\"")) {
-            await().pollInterval(Duration.ofMillis(200))
+            await().atMost(Duration.ofMillis(Patience.SOCKET_MILLIS)).pollInterval(Duration.ofMillis(200))
                     .untilAsserted(() -> assertThatIOException().isThrownBy(() -> write(client, "x")));
         }
     }
