@@ -47,7 +47,7 @@ public enum SharedServer {
      */
     STRICT(() -> List.of(
             "polyqueue.sqs.strict=true",
-"polyqueue.database.lock-timeout=15s",
+            "polyqueue.database.lock-timeout=15s",
             "polyqueue.aws.public-base-url=https://q.example/queues/",
             "polyqueue.sns.enforce-queue-policies=true",
             "polyqueue.lambda.endpoint=" + SharedServer.NO_FUNCTION,

@@ -34,6 +34,16 @@ interface QueueRepository extends JpaRepository<QueueEntity, Long> {
     @EntityGraph(attributePaths = "consumerGroups")
     List<QueueEntity> findAllByOrderById();
 
+    @EntityGraph(attributePaths = "consumerGroups")
+    @Query("""
+            select q from QueueEntity q
+            where locate(q.queueKey.name, :address) > 0 or locate(:part, cast(q.attributes as String)) > 0
+               or q.id in (select g.queue.id from ConsumerGroupEntity g
+                           where locate(g.name, :address) > 0 or locate(:part, cast(g.attributes as String)) > 0)
+            order by q.id
+            """)
+    List<QueueEntity> search(String address, String part);
+
     @Query("select q.id, q.version from QueueEntity q where q.id in :ids")
     List<QueueVersion> findVersions(List<Long> ids);
 

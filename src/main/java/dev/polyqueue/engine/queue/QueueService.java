@@ -304,6 +304,18 @@ public class QueueService {
         return detach(repository.findAllByOrderById());
     }
 
+    /**
+     * Searches all accounts for the queues that match either parameter, or that have a consumer group that does.
+     *
+     * @param address a text that contains the name, such as a URL
+     * @param part a part of an attribute, without characters that JSON escapes
+     */
+    @Transactional(readOnly = true)
+    public List<Queue> search(String address, String part) {
+        // PostgreSQL accepts no text that contains the null character
+        return detach(repository.search(address.replace("\0", ""), part));
+    }
+
     private List<Queue> detach(List<QueueEntity> entities) {
         return entities.stream().map(loader::detach).toList();
     }

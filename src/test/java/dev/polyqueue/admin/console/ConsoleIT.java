@@ -135,12 +135,12 @@ class ConsoleIT {
             assertThat(bodies("/states/messages?state=delayed&order=" + order)).containsExactly("delayed");
         }
         // The console does not wait for a slow count
-await().untilAsserted(() -> {
-JsonNode shown = client.get("/states");
-        assertThat(shown.at("/visible").asInt(0)).isEqualTo(1);
-        assertThat(shown.at("/inFlight").asInt(0)).isEqualTo(1);
-        assertThat(shown.at("/delayed").asInt(0)).isEqualTo(1);
-});
+        await().untilAsserted(() -> {
+            JsonNode shown = client.get("/states");
+            assertThat(shown.at("/visible").asInt(0)).isEqualTo(1);
+            assertThat(shown.at("/inFlight").asInt(0)).isEqualTo(1);
+            assertThat(shown.at("/delayed").asInt(0)).isEqualTo(1);
+        });
     }
 
     @ParameterizedTest

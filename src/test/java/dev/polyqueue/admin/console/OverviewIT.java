@@ -137,7 +137,8 @@ class OverviewIT {
                         "topic news > queue mails",
                         "topic news > endpoint http://localhost:1/news");
         // The console does not wait for a slow count
-await().untilAsserted(() -> assertThat(client.read("/diagram").at("/nodes").valueStream())
+        await().untilAsserted(() -> assertThat(
+                        client.read("/diagram").at("/nodes").valueStream())
                 .filteredOn(node -> node.at("/name").stringValue().equals("review"))
                 .map(node -> node.at("/counts/visible").asInt(0))
                 .containsExactly(1));

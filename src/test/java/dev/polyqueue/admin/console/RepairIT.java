@@ -144,9 +144,8 @@ class RepairIT {
         assertThat(values(client.get("/orders").at("/groups"), "/displayName")).contains("billing-dlq");
         assertThat(values(client.read("/diagram").at("/nodes"), "/name")).contains("billing-dlq");
         // A slow search stops early
-JsonNode search = await().until(() -> client.read("/search?search=wrong"), page -> !page.has("next"));
-assertThat(values(search.at("/results"), "/queue"))
-                .containsExactlyInAnyOrder("orders", "billing-dlq");
+        JsonNode search = await().until(() -> client.read("/search?search=wrong"), page -> !page.has("next"));
+        assertThat(values(search.at("/results"), "/queue")).containsExactlyInAnyOrder("orders", "billing-dlq");
         await().untilAsserted(() -> {
             JsonNode tail = client.read("/tail").at("/entries");
             assertThat(values(tail, "/event/queue")).contains("billing-dlq");

@@ -3,9 +3,6 @@ package dev.polyqueue.admin.testtools;
 import static dev.polyqueue.admin.testtools.Replies.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.oracle.bmc.queue.responses.PurgeQueueResponse;
-import dev.polyqueue.testing.HeldLock;
-import dev.polyqueue.testing.SharedServer;
 import com.oracle.bmc.queue.model.MessageMetadata;
 import com.oracle.bmc.queue.model.PurgeQueueDetails;
 import com.oracle.bmc.queue.model.PutMessagesDetails;
@@ -13,9 +10,10 @@ import com.oracle.bmc.queue.model.PutMessagesDetailsEntry;
 import com.oracle.bmc.queue.requests.DeleteQueueRequest;
 import com.oracle.bmc.queue.requests.PurgeQueueRequest;
 import com.oracle.bmc.queue.requests.PutMessagesRequest;
+import com.oracle.bmc.queue.responses.PurgeQueueResponse;
 import dev.polyqueue.engine.queue.QueueService;
-import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.HeldLock;
+import dev.polyqueue.testing.SharedServer;
 import dev.polyqueue.testing.TestServer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -60,22 +58,23 @@ class ChannelPurgeIT {
     @Test
     void aMessageThatIsPutDuringThePurgeIsNotRecordedAsPurged() {
         putToChannel("us");
-long queueId = server.bean(QueueService.class).ofAccount(test.tools.number).get(0).id();
-CompletableFuture<?> purge;
-try (HeldLock other = HeldLock.on(server.database(), "delivery WHERE queue_id = " + queueId)) {
-purge = other.block(() -> purgeChannels("us"));
+        long queueId = server.bean(QueueService.class)
+                .ofAccount(test.tools.number)
+                .get(0)
+                .id();
+        CompletableFuture<?> purge;
+        try (HeldLock other = HeldLock.on(server.database(), "delivery WHERE queue_id = " + queueId)) {
+            purge = other.block(() -> purgeChannels("us"));
 
             putToChannel("us");
         }
-        Background.result("the purge", purge);
+        purge.join();
 
-        // If the step's lock wait times out, its next attempt deletes the new message too.
-        List<String> survivors = test.get(jobs);
-        assertThat(purged("")).isNotEmpty().hasSize(2 - survivors.size());
+        assertThat(purged("")).hasSize(1);
     }
 
     private PurgeQueueResponse purgeChannels(String... channels) {
-return        test.ociAdmin.purgeQueue(PurgeQueueRequest.builder()
+        return test.ociAdmin.purgeQueue(PurgeQueueRequest.builder()
                 .queueId(jobs)
                 .purgeQueueDetails(PurgeQueueDetails.builder()
                         .purgeType(PurgeQueueDetails.PurgeType.Normal)

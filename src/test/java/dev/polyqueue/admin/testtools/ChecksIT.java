@@ -58,6 +58,36 @@ class ChecksIT {
     }
 
     @Test
+    void aQueueInAnotherAccountIsFoundByEachOfItsNames() {
+        String id = account.number;
+        try (CreatedAccount other = CreatedAccount.with("""
+                sqs: {queues: [{name: orders%1$s}]}
+                mns: {queues: [{name: mails%1$s}]}
+                oci:
+                  compartmentId: shop
+                  queues:
+                    - displayName: jobs%1$s
+                      capabilities: [{type: CONSUMER_GROUPS}]
+                      consumerGroups: [{displayName: audit%1$s}]
+                """.formatted(id))) {
+            String jobs = "jobs" + id;
+            for (String name : List.of(
+                    other.url("orders" + id),
+                    "mails" + id,
+                    jobs,
+                    jobs + "-dlq",
+                    jobs + "@shop",
+                    other.ocid(jobs),
+                    "audit" + id)) {
+                assertThat(failure(account.get("events?queue=" + TestAccount.encode(name)), 409, "UnknownQueue"))
+                        .contains("That name exists in account " + other.tools.number + ".");
+            }
+            assertThat(failure(account.get("events?queue=my-orders" + id), 409, "UnknownQueue"))
+                    .doesNotContain("That name exists");
+        }
+    }
+
+    @Test
     void anAbsenceCheckWaitsForTheConsumer() {
         String orders = account.createQueue("orders");
         String invoices = account.createQueue("invoices");

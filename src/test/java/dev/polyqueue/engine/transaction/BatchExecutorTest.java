@@ -46,6 +46,8 @@ class BatchExecutorTest {
 
     private final Semaphore gate = new Semaphore(1);
     private volatile String commitFailure;
+    private volatile int preferredWriter;
+    private final Map<String, String> threads = new ConcurrentHashMap<>();
     private BatchExecutor<NamedJob> executor = executor(Patience.TIMEOUT);
 
     @RegisterExtension

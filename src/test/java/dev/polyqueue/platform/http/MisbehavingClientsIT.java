@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
-import dev.polyqueue.testing.Patience;
 import dev.polyqueue.engine.message.MemoryBudget;
 import dev.polyqueue.engine.message.receiver.ReceiverRegistry;
+import dev.polyqueue.testing.Patience;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestCertificate;
 import dev.polyqueue.testing.TestServer;
@@ -187,7 +187,8 @@ class MisbehavingClientsIT {
     @Test
     void aBodyThatTricklesIsCutOffAtItsDeadline() throws Exception {
         try (Socket client = connect(head("POST", queue, "Content-Length: 1000000"))) {
-            await().atMost(Duration.ofMillis(Patience.SOCKET_MILLIS)).pollInterval(Duration.ofMillis(200))
+            await().atMost(Duration.ofMillis(Patience.SOCKET_MILLIS))
+                    .pollInterval(Duration.ofMillis(200))
                     .untilAsserted(() -> assertThatIOException().isThrownBy(() -> write(client, "x")));
         }
     }
@@ -196,7 +197,8 @@ class MisbehavingClientsIT {
     void aZipThatTricklesIsCutOffAtItsDeadline() throws Exception {
         try (Socket client =
                 connect(head("POST", "/2015-03-31/functions", "Content-Length: 60000000") + "{\"ZipFile\":\"")) {
-            await().atMost(Duration.ofMillis(Patience.SOCKET_MILLIS)).pollInterval(Duration.ofMillis(200))
+            await().atMost(Duration.ofMillis(Patience.SOCKET_MILLIS))
+                    .pollInterval(Duration.ofMillis(200))
                     .untilAsserted(() -> assertThatIOException().isThrownBy(() -> write(client, "x")));
         }
     }

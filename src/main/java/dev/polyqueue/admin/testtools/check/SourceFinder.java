@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ import org.springframework.stereotype.Component;
 final class SourceFinder {
 
     static final int MAX_TOPICS = 10_000;
+
+    /** A dead-letter suffix, a qualifier, or a character that JSON escapes. */
+    private static final Pattern END_OF_PLAIN_NAME = Pattern.compile("-dlq|[@\"\\\\\\p{Cntrl}]");
 
     private final QueueService queues;
     private final TopicService topics;
@@ -324,7 +328,7 @@ final class SourceFinder {
      */
     private String elsewhere(Set<String> accounts, SourceFilter filter, String name) {
         List<EventSource> all =
-                filter.isAboutTopics() ? ofTopics(topics.search(null, name, MAX_TOPICS)) : ofQueues(queues.all());
+                filter.isAboutTopics() ? ofTopics(topics.search(null, name, MAX_TOPICS)) : ofQueues(candidates(name));
         List<String> others = selected(all, filter).stream()
                 .map(EventSource::account)
                 .filter(account -> !accounts.contains(account))
@@ -337,5 +341,10 @@ final class SourceFinder {
         String first = others.get(0);
         return " That name exists in " + (defaultAccounts.contains(first) ? "the default account " : "account ") + first
                 + (others.size() == 1 ? "." : " and in " + FailureTexts.count(others.size() - 1, "other") + ".");
+    }
+
+    /** Reading all queues could outlast the check on a busy machine. In OCI, the display name is an attribute. */
+    private List<Queue> candidates(String name) {
+        return queues.search(name, END_OF_PLAIN_NAME.split(name, 2)[0]);
     }
 }
