@@ -12,11 +12,13 @@ import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.HaltedNode;
 import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -140,6 +142,24 @@ class CitusWorkerIT {
         }
     }
 
+    @Test
+    void aWorkerThatOnlyTheServerCannotReachIsUsedThroughAnotherNode() {
+        try (TcpProxy network = TcpProxy.to(on(first));
+                Node direct = Node.start(
+                        database, "polyqueue.database.nodes=127.0.0.1:" + network.port() + "," + second.address())) {
+            SqsQueue queue = sqsQueue(first).through(direct.sqs());
+            awaitBatchesOn(first, direct, queue);
+
+            network.silenceAll();
+            network.cut();
+            assertThat(retried(() -> queue.send("detour")).receiveOne().body()).isEqualTo("detour");
+            assertThat(direct.admin().readiness().statusCode()).isEqualTo(200);
+
+            network.resume();
+            awaitBatchesOn(first, direct, queue);
+        }
+    }
+
     /** Waits until a queue's batches run on the given worker. */
     private static void awaitBatchesOn(CitusCluster.Node worker, Node through, SqsQueue queue) {
         String localGroup = "SELECT groupid FROM pg_dist_local_group";
@@ -147,6 +167,7 @@ class CitusWorkerIT {
         JdbcClient jdbc = through.server().bean(JdbcClient.class);
         StatementWriter writer = through.server().bean(StatementWriter.class);
         await("batches on the queue's own worker")
+                .ignoreException(CompletionException.class)
                 .until(
                         () -> writer.write(
                                         id,

@@ -2,6 +2,9 @@ package dev.polyqueue.engine.citus;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Chooses the node that runs a queue's batches. The node that stores the queue forwards no statements, and commits in
@@ -16,8 +19,12 @@ public final class NodeAffinity {
     public static final long MIN_PROBE_ID = -100;
 
     private final int nodes;
-    private volatile List<Integer> available = List.of();
-    private volatile Map<Long, Integer> byQueue = Map.of();
+    private final Set<Integer> down = ConcurrentHashMap.newKeySet();
+
+    /** An address is a node's host and port within the cluster, which may differ from those in the setting. */
+    private final Map<String, Integer> nodesByAddress = new ConcurrentHashMap<>();
+
+    private volatile Map<Long, String> addressesByQueue = Map.of();
 
     public NodeAffinity(int configuredNodes) {
         this.nodes = Math.max(1, configuredNodes);
@@ -28,17 +35,40 @@ public final class NodeAffinity {
         return nodes;
     }
 
-    /** Returns the node that stores the queue. If that is unknown or unavailable, returns another one. */
+    /** Returns the node that stores the queue. If that is unknown or down, returns another one. */
     public int nodeOf(long queueId) {
-        List<Integer> others = available;
-        return others.isEmpty()
-                ? Math.floorMod(queueId, nodes)
-                : byQueue.getOrDefault(queueId, others.get(Math.floorMod(queueId, others.size())));
+        String address = addressesByQueue.getOrDefault(queueId, "");
+        return firstUp(nodesByAddress.getOrDefault(address, Math.floorMod(queueId, nodes)));
     }
 
-    /** @param nodesByQueue for the queues that are stored on one of the available nodes */
-    public void update(List<Integer> availableNodes, Map<Long, Integer> nodesByQueue) {
-        byQueue = nodesByQueue;
-        available = availableNodes;
+    /** Returns the given node, unless it is down and another one is up. */
+    public int firstUp(int preferred) {
+        for (int i = 0; i < nodes; i++) {
+            int node = (preferred + i) % nodes;
+            if (!down.contains(node)) {
+                return node;
+            }
+        }
+        return preferred;
+    }
+
+    /** Whether the node has given its address, and has not failed since. */
+    public boolean isKnownUp(int node) {
+        return !down.contains(node) && nodesByAddress.containsValue(node);
+    }
+
+    public void markUp(int node, String address) {
+        nodesByAddress.put(address, node);
+        down.remove(node);
+    }
+
+    public void markDown(int node) {
+        down.add(node);
+    }
+
+    /** Records the address at which each queue is stored, and those that the coordinator cannot reach. */
+    public void update(Map<Long, String> placements, List<String> unreachable) {
+        addressesByQueue = placements;
+        unreachable.stream().map(nodesByAddress::get).filter(Objects::nonNull).forEach(this::markDown);
     }
 }

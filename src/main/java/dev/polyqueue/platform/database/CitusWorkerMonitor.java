@@ -8,11 +8,9 @@ import dev.polyqueue.platform.database.citus.CitusRepository;
 import dev.polyqueue.platform.database.citus.CitusRepository.Answer;
 import dev.polyqueue.platform.database.citus.CitusSetup;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,10 +37,6 @@ class CitusWorkerMonitor {
     private final PoolSupervisor pools;
     private final DatabaseStart start;
     private final NodeAffinity affinity;
-
-    /** The available nodes' hosts and ports within the cluster, by their index in the settings. */
-    private final Map<Integer, String> addresses = new TreeMap<>();
-
     private volatile List<Answer> unreachable = List.of();
 
     CitusWorkerMonitor(
@@ -90,6 +84,7 @@ class CitusWorkerMonitor {
                 !unreachable.stream().map(Answer::worker).toList().containsAll(workers);
         distribution.setUnreachable(ids);
         unreachable = failed;
+        affinity.update(workersById, workers);
         if (newlyUnreachable) {
             pools.abandonWaitingCalls();
         }
@@ -97,36 +92,22 @@ class CitusWorkerMonitor {
             status.workerFailed(
                     Outage.WORKER_UNREACHABLE, new SQLException(failed.get(0).result()));
         }
-        if (affinity.nodes() > 1) {
-            if (failed.isEmpty() || addresses.isEmpty()) { // a silent node would delay every check
-                identifyNodes();
-            }
-            addresses.values().removeAll(workers); // a failover may change them
-            updateAffinity(workersById);
-        }
     }
 
-    private void identifyNodes() {
-        int known = addresses.size();
-        for (int i = 0; i < affinity.nodes(); i++) {
-            addresses.computeIfAbsent(
-                    i,
-                    node -> CitusSetup.identify(start.nodes().get(node), start.database()::connectToNode)
-                            .orElse(null));
-        }
-        if (addresses.size() > known) {
-            pools.renewConnections(); // those that have failed over return to their node
-        }
-    }
-
-    private void updateAffinity(Map<Long, String> workersById) {
-        Map<Long, Integer> nodesById = new HashMap<>();
-        addresses.forEach((node, address) -> workersById.forEach((id, worker) -> {
-            if (address.equals(worker)) {
-                nodesById.put(id, node);
+    /** Tries the nodes that are new or down. This has its own thread, because a silent node takes seconds to fail. */
+    @Scheduled(fixedDelay = 1_000)
+    void identifyNodes() {
+        for (int node = 0; node < start.nodes().size(); node++) {
+            if (!affinity.isKnownUp(node)) {
+                String address = CitusSetup.identify(start.nodes().get(node), start.database()::connectToNode)
+                        .orElse(null);
+                if (address == null || unreachable.stream().map(Answer::worker).anyMatch(address::equals)) {
+                    affinity.markDown(node);
+                } else {
+                    affinity.markUp(node, address);
+                }
             }
-        }));
-        affinity.update(List.copyOf(addresses.keySet()), nodesById);
+        }
     }
 
     /** Throws unless each worker can store messages. */

@@ -25,9 +25,6 @@ record Database(
     /** Long enough for a database that is very busy. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Driver parameters that try the hosts in order, with short timeouts that leave time for the next one. */
-    private static final String FAILOVER = "loadBalanceHosts=false&connectTimeout=2&sslResponseTimeout=2000";
-
     Database(String jdbcUrl, @Nullable String user, @Nullable String password) {
         this(jdbcUrl, user, password, Map.of());
     }
@@ -61,22 +58,22 @@ record Database(
         return inUrl == null ? additional : inUrl.getProperty(property.getName(), additional);
     }
 
-    /**
-     * Returns the same database and credentials on other hosts. Each connection goes to the first that responds.
-     *
-     * @throws DatabaseSetupException if an entry is not a host with an optional port
-     */
-    Database at(List<String> hosts) {
-        for (String host : hosts) {
-            if (!DatabaseUrl.isAddress(host)) {
+    /** @throws DatabaseSetupException if an entry is not a host with an optional port */
+    static void checkNodes(List<String> nodes) {
+        for (String node : nodes) {
+            if (!DatabaseUrl.isAddress(node)) {
                 // The entry is not quoted, because it may contain credentials, or a fragment of them split at a comma
                 throw new DatabaseSetupException("POLYQUEUE_DATABASE_NODES must list hosts with optional ports, such as"
-                        + " worker-1:5432,worker-2:5432, but entry " + (hosts.indexOf(host) + 1) + " is invalid.");
+                        + " worker-1:5432,worker-2:5432, but entry " + (nodes.indexOf(node) + 1) + " is invalid.");
             }
         }
+    }
+
+    /** Returns the same database and credentials on a node that has passed {@link #checkNodes}. */
+    Database at(String node) {
         String start = DatabaseUrl.JDBC + "//";
-        String url = start + String.join(",", hosts) + jdbcUrl.substring(jdbcUrl.indexOf('/', start.length()));
-        return new Database(url + (url.contains("?") ? "&" : "?") + FAILOVER, user, password, properties);
+        return new Database(
+                start + node + jdbcUrl.substring(jdbcUrl.indexOf('/', start.length())), user, password, properties);
     }
 
     /** Opens a connection outside the connection pool, for the statements at startup. */
@@ -85,7 +82,7 @@ record Database(
     }
 
     Connection connectToNode(String node, Duration timeout) throws SQLException {
-        return at(List.of(node)).connect(APPLICATION_NAME, timeout);
+        return at(node).connect(APPLICATION_NAME, timeout);
     }
 
     /** @param timeout how long to wait for the login and for each response */

@@ -95,6 +95,7 @@ public final class DatabaseStart implements JdbcConnectionDetails, AutoCloseable
             checkSearchPath(database, path);
             installationName = path.installationName();
             hasCitus = CitusSetup.isInstalled(connection);
+            Database.checkNodes(nodes);
             CitusSetup.findMistake(database.display(), connection, nodes, database::connectToNode)
                     .ifPresent(mistake -> {
                         throw new DatabaseSetupException(mistake);

@@ -4,23 +4,24 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
 import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.citus.Distribution;
+import dev.polyqueue.engine.citus.NodeAffinity;
 import dev.polyqueue.engine.transaction.DatabaseTimeouts;
 import dev.polyqueue.platform.settings.PolyqueueSettings;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.stereotype.Component;
 
 /**
@@ -30,15 +31,13 @@ import org.springframework.stereotype.Component;
 @Component
 class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, DisposableBean {
 
-    /** A connection that has failed over returns to its own node after this time, even if nobody saw the outage. */
-    private static final Duration NODE_CONNECTION_LIFETIME = Duration.ofMinutes(5);
-
     // Looked up lazily, because a post-processor is created before settings can be bound
     private final ObjectProvider<PolyqueueSettings> settings;
     private final ObjectProvider<DatabaseStatus> status;
     private final ObjectProvider<DatabaseStart> start;
     private final ObjectProvider<Distribution> distribution;
     private final ObjectProvider<DatabaseFence> fence;
+    private final ObjectProvider<NodeAffinity> affinity;
     private final List<SupervisedDataSource> supervised = new CopyOnWriteArrayList<>();
     private final List<HikariDataSource> nodePools = new CopyOnWriteArrayList<>();
 
@@ -47,12 +46,14 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
             ObjectProvider<DatabaseStatus> status,
             ObjectProvider<DatabaseStart> start,
             ObjectProvider<Distribution> distribution,
-            ObjectProvider<DatabaseFence> fence) {
+            ObjectProvider<DatabaseFence> fence,
+            ObjectProvider<NodeAffinity> affinity) {
         this.settings = settings;
         this.status = status;
         this.start = start;
         this.distribution = distribution;
         this.fence = fence;
+        this.affinity = affinity;
     }
 
     @Override
@@ -60,44 +61,54 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         if (!(bean instanceof HikariDataSource pool)) {
             return bean;
         }
-        Map<Object, Object> nodes = new HashMap<>();
-        for (int node = 0; node < start.getObject().nodes().size(); node++) {
-            nodePools.add(nodePool(pool, node));
-            nodes.put(node, supervise(nodePools.get(node), true));
-        }
-        DataSource coordinator = supervise(pool, false);
-        return nodes.isEmpty() ? coordinator : routing(coordinator, nodes);
+        List<DataSource> nodes = IntStream.range(0, start.getObject().nodes().size())
+                .mapToObj(node -> supervise(nodePool(pool, node), true, () -> failOver(node)))
+                .toList();
+        DataSource coordinator = supervise(pool, false, () -> false);
+        return nodes.isEmpty() ? coordinator : routing(coordinator, nodes, affinity.getObject());
     }
 
-    /** Connects to the given node, or to the next one that responds. */
     private HikariDataSource nodePool(HikariDataSource like, int node) {
-        List<String> hosts = new ArrayList<>(start.getObject().nodes());
-        Collections.rotate(hosts, -node);
         HikariDataSource pool = new HikariDataSource();
         like.copyStateTo(pool);
         pool.setPoolName(like.getPoolName() + "-node-" + (node + 1));
-        pool.setJdbcUrl(start.getObject().database().at(hosts).jdbcUrl());
+        pool.setJdbcUrl(start.getObject()
+                .database()
+                .at(start.getObject().nodes().get(node))
+                .jdbcUrl());
         pool.setMaximumPoolSize(settings.getObject().database().writers() + 1); // one more for retries
-        pool.setMaxLifetime(NODE_CONNECTION_LIFETIME.toMillis());
-        pool.setIdleTimeout(0); // Hikari warns about one that exceeds the lifetime
         pool.setInitializationFailTimeout(-1);
+        nodePools.add(pool);
         return pool;
     }
 
-    private static DataSource routing(DataSource coordinator, Map<Object, Object> nodes) {
-        AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
-            @Override
-            protected Object determineCurrentLookupKey() {
-                return AnyNode.preferred();
-            }
-        };
-        routing.setTargetDataSources(nodes);
-        routing.setDefaultTargetDataSource(coordinator);
-        routing.initialize();
-        return routing;
+    /** The driver's own failover would not do, because it never gets past a frozen host that accepts connections. */
+    private boolean failOver(int node) {
+        affinity.getObject().markDown(node);
+        return affinity.getObject().firstUp(node) != node;
     }
 
-    private DataSource supervise(HikariDataSource pool, boolean toWorkers) {
+    private static DataSource routing(DataSource coordinator, List<DataSource> nodes, NodeAffinity affinity) {
+        return new DelegatingDataSource(coordinator) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (!AnyNode.isAllowed()) {
+                    return coordinator.getConnection();
+                }
+                try {
+                    return nodes.get(AnyNode.preferred()).getConnection();
+                } catch (SQLException failure) {
+                    int next = affinity.firstUp(AnyNode.preferred());
+                    if (next == AnyNode.preferred()) {
+                        throw failure;
+                    }
+                    return nodes.get(next).getConnection();
+                }
+            }
+        };
+    }
+
+    private DataSource supervise(HikariDataSource pool, boolean toWorkers, BooleanSupplier failOver) {
         DatabaseTimeouts limits = settings.getObject().database().timeouts();
         addDriverDefaults(pool, limits, start.getObject());
         int version = start.getObject().version();
@@ -110,7 +121,8 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
                 () -> !tables.citus() ? plain : AnyNode.isAllowed() ? anyNode : coordinator,
                 status.getObject(),
                 fence.getObject(),
-                toWorkers);
+                toWorkers,
+                failOver);
         supervised.add(dataSource);
         return dataSource;
     }

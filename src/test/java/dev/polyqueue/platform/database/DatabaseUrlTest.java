@@ -119,8 +119,7 @@ class DatabaseUrlTest {
     @ParameterizedTest
     @ValueSource(strings = {"worker-1,u:hidden@worker-2", "worker-1,postgres://u:hidden,too@worker-2/q"})
     void credentialsInTheNodeListAreRefusedWithoutShowingThePassword(String nodes) {
-        Database database = DatabaseUrl.parse("postgres://db/q", null, null);
-        assertThatThrownBy(() -> database.at(List.of(nodes.split(","))))
+        assertThatThrownBy(() -> Database.checkNodes(List.of(nodes.split(","))))
                 .isInstanceOf(DatabaseSetupException.class)
                 .hasMessageContaining("entry 2")
                 .hasMessageNotContaining("hidden");

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
@@ -25,6 +26,10 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
     private final Distribution distribution;
     private final NodeAffinity affinity;
     private final int threadsPerNode;
+
+    /** Each writer's latest probe. It is reused until it ends, so that probes cannot fill a stalled writer's queue. */
+    private final Map<Integer, CompletableFuture<?>> probes = new ConcurrentHashMap<>();
+
     private final BatchExecutor<MessageJob<?>> batches;
 
     MessageWriter(
@@ -74,13 +79,15 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
         Map<Integer, Long> idsByWriter = new HashMap<>();
         LongStream.range(NodeAffinity.MIN_PROBE_ID, 0).forEach(id -> idsByWriter.put(writerOf(id), id));
         Map<Integer, CompletableFuture<?>> byNode = new HashMap<>();
-        idsByWriter.forEach((writer, id) -> byNode.merge(
-                writer / threadsPerNode,
-                write(id, () -> {
-                    statements.accept(id);
-                    return 1;
-                }),
-                CompletableFuture::allOf));
+        idsByWriter.forEach((writer, id) -> {
+            CallbackJob<Boolean> job = new CallbackJob<>(id, running -> {
+                statements.accept(id);
+                return true;
+            });
+            CompletableFuture<?> probe =
+                    probes.compute(writer, (same, last) -> last == null || last.isDone() ? submit(job) : last);
+            byNode.merge(writer / threadsPerNode, probe, CompletableFuture::allOf);
+        });
         CompletableFuture<Void> result = CompletableFuture.allOf(byNode.values().toArray(CompletableFuture[]::new));
         byNode.values().forEach(node -> node.thenRun(() -> result.complete(null)));
         return result;
