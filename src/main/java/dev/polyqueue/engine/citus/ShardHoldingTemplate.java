@@ -31,7 +31,7 @@ class ShardHoldingTemplate extends NamedParameterJdbcTemplate {
 
     /** The statements that Citus treats as writes, and which therefore hold their shard themselves. */
     private static final Pattern WRITE =
-            Pattern.compile("(WITH \\w+ AS \\(\\s*)?(DELETE|UPDATE|INSERT INTO [^)]*\\)\\s*VALUES)\\b");
+            Pattern.compile("(WITH \\w+ AS \\(\\s*)?(DELETE|UPDATE|INSERT [^)]*\\)\\s*VALUES)\\b");
 
     /** The queues and topics whose shards a transaction holds. */
     private record Held(Set<Object> ids) {}

@@ -26,7 +26,7 @@ class PasswordFileIT {
         Path file = Files.writeString(directory.resolve("password"), target.password() + "\r\n");
         Database coordinator = new Database(target.url(), target.user(), null).withPasswordFile(file.toString());
         Database node = coordinator.at(
-                List.of(URI.create(target.url().substring("jdbc:".length())).getAuthority()));
+                URI.create(target.url().substring("jdbc:".length())).getAuthority());
         coordinator.connect().close();
 
         Files.delete(file);
