@@ -5,9 +5,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
@@ -48,18 +47,19 @@ final class Polyqueue implements Contender {
             description = "Milliseconds to add to each round trip to the database")
     private int delayMillis;
 
+    // Arrays, because picocli would share one collection among the contenders
     @Option(
             names = "--with",
             paramLabel = "OPTION",
             description = "A JVM or server option, such as --with=-Xmx1g or --with=--polyqueue.console=off")
-    private List<String> options = new ArrayList<>();
+    private String[] options = {};
 
     @Option(
             names = "--only",
             split = ",",
             paramLabel = "CASE",
             description = "Run only these cases, and leave the contender out of the chart")
-    private Set<String> onlyCases = new HashSet<>();
+    private String[] onlyCases = {};
 
     @ArgGroup(exclusive = false)
     private Running running;
@@ -83,7 +83,7 @@ final class Polyqueue implements Contender {
         polyqueue.name = name;
         polyqueue.servers = servers;
         polyqueue.delayMillis = delayMillis;
-        polyqueue.onlyCases = Set.of(onlyCases);
+        polyqueue.onlyCases = onlyCases;
         return polyqueue;
     }
 
@@ -94,12 +94,12 @@ final class Polyqueue implements Contender {
 
     @Override
     public boolean runs(Case candidate) {
-        return onlyCases.isEmpty() || onlyCases.contains(candidate.name());
+        return !isVariant() || List.of(onlyCases).contains(candidate.name());
     }
 
     /** Whether it runs only some of the cases. */
     boolean isVariant() {
-        return !onlyCases.isEmpty();
+        return onlyCases.length > 0;
     }
 
     @Override
@@ -120,7 +120,8 @@ final class Polyqueue implements Contender {
         } else if (workers != null) {
             ThrottledCluster cluster = deployment.closeLater(new ThrottledCluster(workers));
             deployment.setDatabase(cluster.awaitDatabase());
-            options.addAll(cluster.serverOptions());
+            options = Stream.concat(Stream.of(options), cluster.serverOptions().stream())
+                    .toArray(String[]::new);
         } else if (delayMillis > 0 || servers > 1) {
             // a server that starts its own PostgreSQL expects to be alone on it, and wakes no other
             EmbeddedPostgres postgres = deployment.closeLater(EmbeddedPostgres.start(data));
@@ -143,14 +144,14 @@ final class Polyqueue implements Contender {
         return deployment.startJava(
                 port -> {
                     List<String> arguments = new ArrayList<>();
-                    options.stream().filter(option -> !option.startsWith("--")).forEach(arguments::add);
+                    Stream.of(options).filter(option -> !option.startsWith("--")).forEach(arguments::add);
                     arguments.addAll(List.of(
                             "-jar",
                             jar.toString(),
                             "--server.address=127.0.0.1",
                             "--polyqueue.port=" + port,
                             database));
-                    options.stream().filter(option -> option.startsWith("--")).forEach(arguments::add);
+                    Stream.of(options).filter(option -> option.startsWith("--")).forEach(arguments::add);
                     return arguments;
                 },
                 READINESS);
