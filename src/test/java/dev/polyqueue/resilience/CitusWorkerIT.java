@@ -11,6 +11,7 @@ import dev.polyqueue.engine.message.store.StatementWriter;
 import dev.polyqueue.testing.Background;
 import dev.polyqueue.testing.CitusCluster;
 import dev.polyqueue.testing.HaltedNode;
+import dev.polyqueue.testing.LogCapture;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TcpProxy;
 import dev.polyqueue.testing.TestDatabase;
@@ -26,11 +27,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.util.ClassUtils;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 import software.amazon.awssdk.services.sqs.model.SqsException;
@@ -70,6 +73,10 @@ class CitusWorkerIT {
     private static CitusCluster.Node second;
     private static TestDatabase database;
     private static Node server;
+
+    @RegisterExtension
+    final LogCapture failovers =
+            new LogCapture(ClassUtils.resolveClassName("dev.polyqueue.platform.database.PoolSupervisor", null));
 
     @BeforeAll
     static void start() {
@@ -142,11 +149,12 @@ class CitusWorkerIT {
         }
     }
 
-    @Test
-    void aWorkerThatOnlyTheServerCannotReachIsUsedThroughAnotherNode() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWorkerThatOnlyTheServerCannotReachIsUsedThroughAnotherNode(boolean onlyOneListed) {
+        String others = onlyOneListed ? "" : "," + second.address();
         try (TcpProxy network = TcpProxy.to(on(first));
-                Node direct = Node.start(
-                        database, "polyqueue.database.nodes=127.0.0.1:" + network.port() + "," + second.address())) {
+                Node direct = Node.start(database, "polyqueue.database.nodes=127.0.0.1:" + network.port() + others)) {
             SqsQueue queue = sqsQueue(first).through(direct.sqs());
             awaitBatchesOn(first, direct, queue);
 
@@ -154,6 +162,7 @@ class CitusWorkerIT {
             network.cut();
             assertThat(retried(() -> queue.send("detour")).receiveOne().body()).isEqualTo("detour");
             assertThat(direct.admin().readiness().statusCode()).isEqualTo(200);
+            assertThat(failovers.lines()).anyMatch(line -> line.contains("the node 127.0.0.1:" + network.port()));
 
             network.resume();
             awaitBatchesOn(first, direct, queue);

@@ -42,7 +42,7 @@ public final class NodeAffinity {
     }
 
     /** Returns the given node, unless it is down and another one is up. */
-    public int firstUp(int preferred) {
+    private int firstUp(int preferred) {
         for (int i = 0; i < nodes; i++) {
             int node = (preferred + i) % nodes;
             if (!down.contains(node)) {
@@ -62,8 +62,13 @@ public final class NodeAffinity {
         down.remove(node);
     }
 
-    public void markDown(int node) {
-        down.add(node);
+    public boolean isDown(int node) {
+        return down.contains(node);
+    }
+
+    /** Returns whether the node was up until now. */
+    public boolean markDown(int node) {
+        return down.add(node);
     }
 
     /** Records the address at which each queue is stored, and those that the coordinator cannot reach. */

@@ -1,6 +1,5 @@
 package dev.polyqueue.platform.database;
 
-import dev.polyqueue.engine.citus.AnyNode;
 import dev.polyqueue.engine.citus.Distribution;
 import dev.polyqueue.engine.citus.NodeAffinity;
 import dev.polyqueue.engine.concurrent.WorkerPool;
@@ -60,7 +59,6 @@ class DatabaseConfiguration {
     @Bean
     DatabaseStatus databaseStatus(
             PoolSupervisor pool,
-            NodeAffinity affinity,
             ObjectProvider<DatabaseMaintenance> maintenance,
             ObjectProvider<CitusWorkerMonitor> workers) {
         return new DatabaseStatus(
@@ -69,11 +67,6 @@ class DatabaseConfiguration {
                         pool.renewConnections(); // after a failover, old connections may still lead to a standby
                     }
                     maintenance.getObject().tryToStore();
-                    if (pool.hasNodes()) {
-                        AnyNode.run(
-                                affinity.nodeOf(0),
-                                () -> maintenance.getObject().tryToConnect());
-                    }
                 },
                 new DatabaseStatus(outage -> workers.getObject().tryWorkers(), null, System::nanoTime),
                 System::nanoTime);

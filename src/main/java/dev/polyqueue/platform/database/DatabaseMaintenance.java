@@ -137,12 +137,6 @@ class DatabaseMaintenance {
         TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
     }
 
-    /** Throws if no node responds. */
-    @Transactional
-    void tryToConnect() {
-        jdbc.sql("SELECT 1").query(row -> {});
-    }
-
     private void store(long queueId) {
         jdbc.sql(STORE)
                 .param("queueId", queueId)

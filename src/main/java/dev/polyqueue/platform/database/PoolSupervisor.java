@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.database;
 
+import dev.polyqueue.engine.transaction.Outage;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
 import dev.polyqueue.engine.citus.AnyNode;
@@ -14,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -30,6 +33,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, DisposableBean {
+
+    private static final Logger log = LoggerFactory.getLogger(PoolSupervisor.class);
 
     // Looked up lazily, because a post-processor is created before settings can be bound
     private final ObjectProvider<PolyqueueSettings> settings;
@@ -62,9 +67,9 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
             return bean;
         }
         List<DataSource> nodes = IntStream.range(0, start.getObject().nodes().size())
-                .mapToObj(node -> supervise(nodePool(pool, node), true, () -> failOver(node)))
+                .mapToObj(node -> supervise(nodePool(pool, node), true, (outage, e) -> failOver(node, e)))
                 .toList();
-        DataSource coordinator = supervise(pool, false, () -> false);
+        DataSource coordinator = supervise(pool, false, status.getObject()::failed);
         return nodes.isEmpty() ? coordinator : routing(coordinator, nodes, affinity.getObject());
     }
 
@@ -83,32 +88,37 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
     }
 
     /** The driver's own failover would not do, because it never gets past a frozen host that accepts connections. */
-    private boolean failOver(int node) {
-        affinity.getObject().markDown(node);
-        return affinity.getObject().firstUp(node) != node;
+    private void failOver(int node, SQLException failure) {
+        if (affinity.getObject().markDown(node)) {
+            log.warn(
+                    "Cannot connect to the node {}, so its traffic goes through other nodes until it responds: {}",
+                    start.getObject().nodes().get(node),
+                    Outage.reason(failure));
+        }
     }
 
+    /** The coordinator serves a batch whose node has just failed, and all batches while every node is down. */
     private static DataSource routing(DataSource coordinator, List<DataSource> nodes, NodeAffinity affinity) {
         return new DelegatingDataSource(coordinator) {
             @Override
             public Connection getConnection() throws SQLException {
-                if (!AnyNode.isAllowed()) {
+                if (!AnyNode.isAllowed() || affinity.isDown(AnyNode.preferred())) {
                     return coordinator.getConnection();
                 }
                 try {
                     return nodes.get(AnyNode.preferred()).getConnection();
                 } catch (SQLException failure) {
-                    int next = affinity.firstUp(AnyNode.preferred());
-                    if (next == AnyNode.preferred()) {
+                    if (!affinity.isDown(AnyNode.preferred())) {
                         throw failure;
                     }
-                    return nodes.get(next).getConnection();
+                    return coordinator.getConnection();
                 }
             }
         };
     }
 
-    private DataSource supervise(HikariDataSource pool, boolean toWorkers, BooleanSupplier failOver) {
+    private DataSource supervise(
+            HikariDataSource pool, boolean toWorkers, BiConsumer<Outage, SQLException> onConnectFailure) {
         DatabaseTimeouts limits = settings.getObject().database().timeouts();
         addDriverDefaults(pool, limits, start.getObject());
         int version = start.getObject().version();
@@ -122,7 +132,7 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
                 status.getObject(),
                 fence.getObject(),
                 toWorkers,
-                failOver);
+                onConnectFailure);
         supervised.add(dataSource);
         return dataSource;
     }
@@ -134,11 +144,6 @@ class PoolSupervisor implements BeanPostProcessor, SmartInitializingSingleton, D
         defaults.setProperty("prepareThreshold", "1");
         defaults.putAll(start.database().properties());
         defaults.forEach(pool.getDataSourceProperties()::putIfAbsent);
-    }
-
-    /** Whether there are pools for the Citus nodes besides that for the coordinator. */
-    boolean hasNodes() {
-        return !nodePools.isEmpty();
     }
 
     void measureNodePools(MeterRegistry registry) {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -36,7 +36,7 @@ final class SupervisedDataSource extends DelegatingDataSource {
     private final DatabaseStatus status;
     private final DatabaseFence fence;
     private final boolean toWorkers;
-    private final BooleanSupplier failOver;
+    private final BiConsumer<Outage, SQLException> onConnectFailure;
     private final Set<SupervisedConnection> inUse = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService watchdog;
     private volatile boolean transactionsRequired;
@@ -44,7 +44,7 @@ final class SupervisedDataSource extends DelegatingDataSource {
     /**
      * @param pool a pool that has not been started yet
      * @param toWorkers whether the pool connects to a Citus node, so that a failure affects only some queues
-     * @param failOver called if the pool cannot connect. Returns whether another one takes over, so there is no outage
+     * @param onConnectFailure called if the pool cannot connect
      */
     SupervisedDataSource(
             HikariDataSource pool,
@@ -52,14 +52,14 @@ final class SupervisedDataSource extends DelegatingDataSource {
             DatabaseStatus status,
             DatabaseFence fence,
             boolean toWorkers,
-            BooleanSupplier failOver) {
+            BiConsumer<Outage, SQLException> onConnectFailure) {
         super(pool);
         this.settings = settings;
         this.pool = pool;
         this.status = status;
         this.fence = fence;
         this.toWorkers = toWorkers;
-        this.failOver = failOver;
+        this.onConnectFailure = onConnectFailure;
         pool.setExceptionOverride(new StatementFailures(status, toWorkers));
         CustomizableThreadFactory threads = new CustomizableThreadFactory("database-watchdog-");
         threads.setDaemon(true);
@@ -90,11 +90,8 @@ final class SupervisedDataSource extends DelegatingDataSource {
             return pool.getConnection();
         } catch (SQLException e) {
             Outage outage = Outage.of(e);
-            if (outage != null
-                    && !pool.isClosed()
-                    && !Thread.currentThread().isInterrupted()
-                    && !failOver.getAsBoolean()) {
-                status.failed(outage, e);
+            if (outage != null && !pool.isClosed() && !Thread.currentThread().isInterrupted()) {
+                onConnectFailure.accept(outage, e);
             }
             throw e;
         }

@@ -54,7 +54,7 @@ class SupervisedConnectionIT {
 
     @AutoClose("stopWatchdog")
     private final SupervisedDataSource dataSource =
-            new SupervisedDataSource(pool, () -> settings, status, fence, false, () -> false);
+            new SupervisedDataSource(pool, () -> settings, status, fence, false, status::failed);
 
     @Test
     void everyTransactionOnAConnectionOverridesTheDefaults() throws SQLException {

@@ -73,7 +73,7 @@ final class MessageWriter implements StatementWriter, MeterBinder, AutoCloseable
 
     /**
      * Has each writer thread run statements for an unused queue ID. Completes when one node's threads have all
-     * committed, because a slow or silent node does not stop the others' queues.
+     * committed, because one slow node must not take the server out of service.
      */
     CompletableFuture<?> probe(LongConsumer statements) {
         Map<Integer, Long> idsByWriter = new HashMap<>();
