@@ -191,6 +191,43 @@ class JUnitTriggerIT {
     }
 
     @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    @ResourceLock(Resources.SYSTEM_OUT)
+    void aTimeoutWarningNeverGoesToTheNextTest(CapturedOutput output) {
+        Polyqueue account = Polyqueue.createAccount(polyqueue.endpoint(), FUNCTIONS.replace("Slow:", "Straggler:"));
+        CompletableFuture<List<String>> ofNextTest = new CompletableFuture<>();
+        try (SqsClient client = JUnitClientIT.client(account)) {
+            account.trigger("Straggler", handler((event, context) -> {
+                account.reset(Duration.ZERO); // in the handler, so that it begins before the timeout
+                await().atMost(PATIENCE)
+                        .until(() -> !account.warnings().isEmpty()
+                                || output.getErr().contains("earlier test: The function Straggler ran longer"));
+                return ofNextTest.complete(account.warnings());
+            }));
+            client.sendMessage(send -> send.queueUrl(account.queueUrl("Jobs")).messageBody("a"));
+
+            assertThat(ofNextTest).succeedsWithin(PATIENCE).isEqualTo(List.of());
+        } finally {
+            account.deleteAccount();
+        }
+    }
+
+    @Test
+    void aHandlerRunsAsTheFunctionThatIsNamedLikeItsQueue() {
+        Polyqueue account = Polyqueue.createAccount(
+                polyqueue.endpoint(), FUNCTIONS.replace("Environment:", "FunctionName: Orders\n      Environment:"));
+        CompletableFuture<String> function = new CompletableFuture<>();
+        try (SqsClient client = JUnitClientIT.client(account)) {
+            account.trigger("Orders", handler((event, context) -> function.complete(context.getFunctionName())));
+            client.sendMessage(send -> send.queueUrl(account.queueUrl("Orders")).messageBody("a"));
+
+            assertThat(function).succeedsWithin(PATIENCE).isEqualTo("Orders");
+        } finally {
+            account.deleteAccount();
+        }
+    }
+
+    @Test
     void theHandlerGetsBatchesAndAContext() {
         List<Integer> sizes = new CopyOnWriteArrayList<>();
         List<Context> contexts = new CopyOnWriteArrayList<>();

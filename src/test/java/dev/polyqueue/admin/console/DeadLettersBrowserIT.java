@@ -74,6 +74,30 @@ class DeadLettersBrowserIT {
     }
 
     @Test
+    void aShortenedTimeoutIsShownAsAChangeInTheCauseAndTheHistory() {
+        client.createQueue("failed");
+        String queue = client.createQueueWithDeadLetters("shop", "failed");
+        client.sendJson("POST", "/_polyqueue/clock/freeze?account=" + client.account, "");
+        client.send(queue, "crash");
+        String handle = client.sqs
+                .receiveMessage(request -> request.queueUrl(queue).visibilityTimeout(300))
+                .messages()
+                .get(0)
+                .receiptHandle();
+        client.sqs.changeMessageVisibility(request -> request.queueUrl(queue).receiptHandle(handle).visibilityTimeout(60));
+        client.sendJson("POST", "/_polyqueue/clock/advance?account=" + client.account, "{\"by\":\"61s\"}");
+        client.sqs.receiveMessage(request -> request.queueUrl(queue));
+
+        pages.open("SQS/" + client.account + "/us-east-1/failed");
+        pages.see(By.cssSelector(".list a.row")).click();
+
+        assertThat(pages.see(By.cssSelector(".history .extended")).getText())
+                .containsPattern("Visibility timeout changed to 60 s\\s+until ");
+        assertThat(pages.see(By.cssSelector(".message .cause")).getText())
+                .contains("The consumer changed the timeout", "to 60 s, and never deleted it");
+    }
+
+    @Test
     void aSlowConsumersDeadLetterIsToldFromAPoisonMessageAndItsRedriveWarns() {
         client.createQueue("failed");
         String queue = client.createQueueWithDeadLetters("shop", "failed");
@@ -101,11 +125,11 @@ class DeadLettersBrowserIT {
         pages.picture("redrive-warning");
         pages.press("Cancel");
         pages.see(By.linkText("Causes")).click();
-        pages.seeText("The consumer never responded");
+        pages.seeText("No consumer deleted it");
         pages.picture("late-causes");
-        pages.see(By.xpath("//tr[contains(., 'never responded')]//button[.='Redrive']"))
+        pages.see(By.xpath("//tr[contains(., 'No consumer deleted it')]//button[.='Redrive']"))
                 .click();
-        pages.seeText("that came from shop and got no response");
+        pages.seeText("that came from shop and were neither deleted nor released");
         pages.seeNoText("may be processed again");
         pages.press("Cancel");
         pages.see(By.xpath("//tr[contains(., 'too late')]//button[.='Redrive']"))

@@ -39,6 +39,28 @@ class InactiveFunctionsIT {
                     Refund: {Type: SNS, Properties: {Topic: !Ref Refunds}}
             """;
 
+    /** Puts Checkout and Payment before Billing. Payment also feeds Checkout, which makes a cycle. */
+    private static final String CHAIN = """
+              Carts: {Type: AWS::SQS::Queue}
+              Payments: {Type: AWS::SQS::Queue}
+              Tips: {Type: AWS::SNS::Topic}
+              CheckedOut:
+                Type: AWS::SNS::Topic
+                Properties: {Subscription: [{Protocol: sqs, Endpoint: !GetAtt Payments.Arn}]}
+              Checkout:
+                Type: AWS::Serverless::Function
+                Properties:
+                  Environment: {Variables: {IN: !Ref Carts, NEXT: %s, SERVICE: Payments}}
+                  Events: {Cart: {Type: SQS, Properties: {Queue: !GetAtt Carts.Arn}}}
+              Payment:
+                Type: AWS::Serverless::Function
+                Properties:
+                  Environment: {Variables: {OUT: !Ref Orders, RETRY: !Ref Carts, SERVICE: Payments}}
+                  Events:
+                    Payment: {Type: SQS, Properties: {Queue: !GetAtt Payments.Arn}}
+                    Tip: {Type: SNS, Properties: {Topic: !Ref Tips}}
+            """;
+
     private static final String NO_INVOICE = "events?queue=Invoices&type=sent&exactly=0";
 
     private final FunctionEndpoint handler = new FunctionEndpoint();
@@ -167,6 +189,46 @@ class InactiveFunctionsIT {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"!Ref Orders", "!Ref Payments", "!GetAtt Payments.QueueName", "!Ref CheckedOut", "!Ref Tips"})
+    void aCheckForNoneWarnsOfAFunctionAnywhereEarlierInTheChain(String variable) {
+        startChain(variable, "Payment", "Billing");
+
+        assertThat(warningsAfter(NO_INVOICE))
+                .singleElement()
+                .asString()
+                .contains("Checkout has no handler", "waiting in Carts", "variable NEXT");
+    }
+
+    @Test
+    void aChainWithoutAnyHandlerNamesOnlyTheFunctionThatHasAMessage() {
+        startChain("!Ref Payments");
+
+        assertThat(warningsAfter(NO_INVOICE)).singleElement().asString().contains("Checkout has no handler");
+    }
+
+    @Test
+    void thereIsNoWarningIfTheChainHasRunAsFarAsItsMessageGot() {
+        startChain("!Ref Payments", "Checkout");
+        ok(tools.get("events?queue=Carts&type=deleted&wait=60s"));
+
+        assertThat(warningsAfter(NO_INVOICE)).isEmpty();
+    }
+
+    @Test
+    void thereIsNoWarningIfTheFunctionOnlySharesItsServiceNameWithTheChain() {
+        startChain("!Ref InvoicesArchive", "Payment", "Billing");
+
+        assertThat(warningsAfter(NO_INVOICE)).isEmpty();
+    }
+
+    private void startChain(String variable, String... attached) {
+        declare(TEMPLATE.formatted("!Ref Invoices", true) + CHAIN.formatted(variable));
+        assertThat(tools.receive("InvoicesArchive")).isEmpty();
+        List.of(attached).forEach(this::attach);
+        tools.send("Carts", "a cart");
+    }
+
     /** Also polls another queue, because a check for none fails if the account has no consumer at all. */
     private void load(String variable, boolean enabled) {
         declare(variable, enabled);
@@ -174,7 +236,11 @@ class InactiveFunctionsIT {
     }
 
     private void declare(String variable, boolean enabled) {
-        String body = JsonMapper.shared().writeValueAsString(Map.of("queues", TEMPLATE.formatted(variable, enabled)));
+        declare(TEMPLATE.formatted(variable, enabled));
+    }
+
+    private void declare(String template) {
+        String body = JsonMapper.shared().writeValueAsString(Map.of("queues", template));
         ok(tools.request("PUT", "accounts/" + tools.number, body));
     }
 

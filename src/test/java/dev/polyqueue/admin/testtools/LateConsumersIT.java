@@ -272,7 +272,7 @@ class LateConsumersIT {
         JsonNode slow = deadLetter(service, "lateDelete", "slow");
 
         assertThat(poison.at("/cause/explanation").asString())
-                .isEqualTo("It was received 2 times, and no consumer has deleted or released it.");
+                .isEqualTo("It was received 2 times, and no consumer deleted it. Check the handler's log.");
         assertThat(types(poison)).containsExactly("sent", "received", "received", "deadLettered");
         assertThat(slow.at("/cause/explanation").asString()).startsWith("The consumer tried to delete it after 9 s");
         assertThat(types(slow)).containsExactly("sent", "received", "received", "deadLettered", "lateDelete");
@@ -301,17 +301,49 @@ class LateConsumersIT {
 
     @ParameterizedTest
     @EnumSource
-    void aConsumerThatReleasesOrBacksOffIsTheCause(Service service) {
-        change(service, freezeSendAndReceive(service), service == Service.MNS ? 1 : 0); // its shortest timeout
+    void aLongerTimeoutIsReportedWithItsLastValue(Service service) {
+        change(service, freezeSendAndReceive(service), 100);
+        advance("100s");
+        change(service, receive(service).orElseThrow(), 150);
+        advance("150s");
+
+        assertThat(explanation(service, "timeoutChanged"))
+                .isEqualTo("It was received 2 times. A consumer changed the timeout to 150 s, and never deleted it.");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aShorterTimeoutIsNoRelease(Service service) {
+        change(service, freezeSendAndReceive(service), 1);
         advance("1s");
+        assertThat(receive(service)).isPresent();
+        advance("9s");
+
+        assertThat(explanation(service, "timeoutChanged")).contains("changed the timeout to 1 s");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "FIFO", "OCI"}) // MNS has no timeout of 0
+    void aReleaseAfterAHeartbeatIsTheCause(Service service) {
+        change(service, freezeSendAndReceive(service), 0);
+        change(service, change(service, receive(service).orElseThrow(), 1), 0);
+
+        assertThat(explanation(service, "released")).contains("changed the timeout to 0 s");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQS", "FIFO", "OCI"})
+    void aChangeAfterAReleaseIsTheCause(Service service) {
+        change(service, freezeSendAndReceive(service), 0);
         change(service, receive(service).orElseThrow(), 1);
         advance("1s");
-        assertThat(receive(service)).isEmpty();
 
-        assertThat(deadLetter(service, "released", "first")
-                        .at("/cause/explanation")
-                        .asString())
-                .isEqualTo("It was received 2 times, and released or made visible sooner 2 times.");
+        assertThat(explanation(service, "timeoutChanged")).contains("changed the timeout to 1 s");
+    }
+
+    private String explanation(Service service, String cause) {
+        assertThat(receive(service)).isEmpty();
+        return deadLetter(service, cause, "first").at("/cause/explanation").asString();
     }
 
     @Test

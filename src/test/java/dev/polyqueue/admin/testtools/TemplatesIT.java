@@ -199,6 +199,27 @@ class TemplatesIT {
     }
 
     @Test
+    void aNameThatAFunctionSharesWithItsQueueMeansTheFunction() {
+        load(SAM);
+
+        JsonNode attached = attach("orders-test");
+
+        assertThat(attached.at("/functionName").asString()).isEqualTo("orders-test");
+        assertThat(attached.at("/timeoutSeconds").asInt()).isOne();
+        assertThat(ok(tools.get("functions/orders-test/environment")).at("/variables").has("QUEUE_URL")).isTrue();
+        tools.send("orders-test", "an order");
+        expect("queue=Orders&type=deleted");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders-test, Orders", "orders-test, arn:aws:sqs:us-east-1:%s:orders-test", "Dead, Dead"})
+    void aQueuesOtherNamesAndAQueueThatDoesNotTriggerItsNamesakeMeanTheQueue(String function, String name) {
+        load(SAM.replace("FunctionName: !Sub 'orders-${Stage}'", "FunctionName: " + function));
+
+        assertThat(attach(name.formatted(tools.number)).at("/functionName").asString()).isNotEqualTo(function);
+    }
+
+    @Test
     void aTestCannotOverrideTheSettingsOfAFunction() {
         load(SAM);
 

@@ -142,6 +142,9 @@ class TriggerChecksIT extends TriggerFixture {
         assertThat(failure(tools.get("events?type=deleted&body=other&atLeast=1"), 408, "Timeout"))
                 .containsOnlyOnce(dropped);
         assertThat(tools.get("warnings").at("/warnings/0").stringValue()).contains(dropped);
+
+        awaitEvents("type=dropped&body=other", "type");
+        assertThat(tools.get("warnings").at("/warnings")).isEmpty();
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Messages that a filter keeps from a consumer group or a subscription, in events, checks, warnings and counts. */
@@ -274,6 +276,86 @@ class UnmatchedMessagesIT {
         JsonNode topic = tools.get("topics/news?api=MNS").body();
         assertThat(topic.path("unmatched").intValue()).isOne();
         assertThat(topic.at("/subscriptions/0/counts/skipped").intValue()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "topic=orders&type=skipped&atLeast=1",
+                "topic=orders&subscription=invoices&type=skipped&exactly=1",
+                "topic=orders&type=pushed&exactly=0",
+                "queue=invoices&type=sent&exactly=0",
+                "queue=expenses&type=dropped&atLeast=1",
+                "queue=expenses&type=sent&body=lunch&exactly=0",
+                "queue=expenses&consumerGroup=executives&type=received&exactly=0",
+                "topic=news&type=skipped&atLeast=1",
+                "topic=news&subscription=urgent-only&type=pushed&exactly=0",
+                "queue=mails&exactly=0"
+            })
+    void aSkipThatACheckAskedForGetsNoWarning(String check) {
+        String checked = check.contains("expenses") ? "expenses" : check.matches(".*(news|mails).*") ? "news" : "orders";
+        loseAMessageInEachProvider();
+
+        pass(check);
+
+        assertThat(warnings()).hasSize(2).noneMatch(warning -> warning.contains(checked));
+    }
+
+    @Test
+    void checksThatDoNotDependOnTheSkipLeaveItsWarning() {
+        loseAMessageInEachProvider();
+
+        for (String queue : List.of("invoices", "expenses", "mails")) {
+            pass("queue=" + queue + "&type=sent&body=other&exactly=0");
+            pass("queue=" + queue + "&type=expired&exactly=0");
+        }
+        pass("queue=expenses-dlq&type=sent&exactly=0");
+        pass("queue=bills&type=sent&exactly=0");
+        pass("topic=orders&type=published&exactly=1");
+        pass("topic=news&atLeast=1");
+        pass("type=skipped");
+        failure(tools.get("events?type=dropped&atLeast=2"), 408, "Timeout");
+
+        assertThat(warnings()).hasSize(3);
+    }
+
+    @Test
+    void anExactCountAsksForTheSkipOfTheOtherMessagesButNotOfLaterOnes() {
+        putExpense("exec-expenses");
+        putExpense("sales");
+        pass("queue=expenses&type=sent&atLeast=1");
+        assertThat(warnings()).hasSize(1);
+
+        pass("queue=expenses&type=sent&exactly=1");
+        assertThat(warnings()).isEmpty();
+
+        putExpense("legal");
+        assertThat(warnings()).singleElement().asString().startsWith("Message").contains("legal");
+    }
+
+    @Test
+    void aNearMissIsIntendedOnlyIfACheckExpectsTheSkipItself() {
+        publish("news", "Urgent");
+        pass("queue=mails&type=sent&exactly=0");
+        assertThat(warnings()).singleElement().asString().contains("near miss");
+
+        pass("topic=news&type=skipped&atLeast=1");
+        assertThat(warnings()).isEmpty();
+    }
+
+    private void loseAMessageInEachProvider() {
+        Sns sns = Sns.on(TestServer.shared(), tools.number);
+        String topic = sns.topic("orders", Map.of());
+        String queue = "arn:aws:sqs:us-east-1:" + tools.number + ":invoices";
+        sns.subscribe(topic, "sqs", queue, Map.of("FilterPolicy", "{\"color\": [\"red\"]}"));
+        sns.publish(topic, "Hello");
+        putExpense("sales");
+        publish("news", "routine");
+    }
+
+    private void pass(String check) {
+        var reply = tools.get("events?" + check + (check.contains("exactly") ? "&allowPending=true" : ""));
+        assertThat(reply.status()).as("%s", reply).isEqualTo(200);
     }
 
     @Test
