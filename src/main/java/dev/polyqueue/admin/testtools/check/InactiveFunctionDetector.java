@@ -23,12 +23,16 @@ import dev.polyqueue.platform.AccountWarningLog;
 import dev.polyqueue.platform.http.InvalidRequestException;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,7 +41,7 @@ import org.springframework.stereotype.Component;
 /**
  * Names the templates' functions that could have sent what a check looks for, but have not run: they have no handler,
  * or their trigger is disabled. A function could have sent it if one of its variables names a checked queue or topic,
- * or a topic that feeds a checked queue.
+ * or anything that feeds one through a chain of subscriptions and functions.
  */
 @Component
 @ConditionalOnTestTools
@@ -74,6 +78,9 @@ final class InactiveFunctionDetector {
      */
     private record Inactive(String functionName, String source, String reason) {}
 
+    /** The names and addresses that lead to a function or to the check, and the function's variables. */
+    private record Step(Set<String> destinations, Map<String, String> environment) {}
+
     /** Warns that a check for none, which has passed with this claim, says nothing about such functions. */
     void warn(Set<String> accounts, SourceFilter checked, String claim, Deadline wait) {
         String account = Collections.min(accounts); // any will do, because they are listed and reset together
@@ -87,38 +94,45 @@ final class InactiveFunctionDetector {
         List<Inactive> inactive = Stream.concat(withWaitingMessages(accounts), withMissedMessages(accounts))
                 .distinct()
                 .toList();
-        if (inactive.isEmpty()) {
-            return List.of(); // the usual case, which needs no query
+        // Usually there is none, which needs no query
+        return inactive.isEmpty() ? List.of() : database.query(wait, () -> describeChain(accounts, checked, inactive));
+    }
+
+    /** Walks upstream from the check, nearest function first. Each is visited once, so a cycle ends. */
+    private List<String> describeChain(Set<String> accounts, SourceFilter checked, List<Inactive> inactive) {
+        List<Topic> topics = finder.topics(accounts);
+        List<TemplateResource> unvisited = new ArrayList<>(finder.logicalIds(accounts).of(Kind.FUNCTION).toList());
+        Deque<Step> steps = new ArrayDeque<>(List.of(new Step(destinations(accounts, checked, topics), Map.of())));
+        List<String> lines = new ArrayList<>();
+        for (Step step = steps.poll(); step != null; step = steps.poll()) {
+            for (TemplateResource function : List.copyOf(unvisited)) {
+                Optional<Inactive> found = inactive.stream()
+                        .filter(each -> each.functionName().equals(function.name()))
+                        .findFirst();
+                String source = found.map(Inactive::source).orElse("");
+                variableNaming(function, source, step).ifPresent(variable -> {
+                    unvisited.remove(function);
+                    steps.add(new Step(inputs(accounts, function.name(), topics), function.environment()));
+                    found.ifPresent(it -> lines.add("The function " + function.qualifiedId() + " " + it.reason() + " "
+                            + source + ". Its variable " + variable + " suggests that it could affect this check."));
+                });
+            }
         }
-        return database.query(wait, () -> {
-            Set<String> destinations = destinations(accounts, checked);
-            return finder.logicalIds(accounts)
-                    .of(Kind.FUNCTION)
-                    .flatMap(function -> describe(function, inactive, destinations).stream())
-                    .limit(MessageDescriber.MAX_LINES)
-                    .toList();
-        });
+        return lines.stream().limit(MessageDescriber.MAX_LINES).toList();
     }
 
-    private static Optional<String> describe(
-            TemplateResource function, List<Inactive> inactive, Set<String> destinations) {
-        return inactive.stream()
-                .filter(each -> each.functionName().equals(function.name()))
-                .findFirst()
-                .flatMap(found -> variableNaming(function, found.source(), destinations)
-                        .map(variable ->
-                                "The function " + function.qualifiedId() + " " + found.reason() + " " + found.source()
-                                        + ". Its variable " + variable + " suggests that it could affect this check."));
-    }
-
-    /** The plain name of the function's own source does not count, because a service is often named like its queue. */
-    private static Optional<String> variableNaming(TemplateResource function, String source, Set<String> destinations) {
+    /**
+     * A service is often named like its queue, so a plain name does not count if it is the function's own source, or if
+     * the next function has it in the same variable.
+     */
+    private static Optional<String> variableNaming(TemplateResource function, String source, Step next) {
         return function.environment().entrySet().stream()
                 .filter(variable -> !variable.getValue().equals(source))
-                .filter(variable -> destinations.contains(variable.getValue())
+                .filter(variable -> next.destinations.contains(variable.getValue())
+                                && !next.environment.entrySet().contains(variable)
                         || ADDRESS.matcher(variable.getValue())
                                 .results()
-                                .anyMatch(address -> destinations.contains(address.group())))
+                                .anyMatch(address -> next.destinations.contains(address.group())))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .findFirst();
@@ -168,7 +182,7 @@ final class InactiveFunctionDetector {
     }
 
     /** The names and {@linkplain #ADDRESS addresses} through which a function can send to what is checked. */
-    private Set<String> destinations(Set<String> accounts, SourceFilter checked) {
+    private Set<String> destinations(Set<String> accounts, SourceFilter checked, List<Topic> topics) {
         List<EventSource> sources;
         try {
             sources = finder.find(accounts, checked).stream()
@@ -177,20 +191,38 @@ final class InactiveFunctionDetector {
         } catch (InvalidRequestException ambiguous) {
             return Set.of(); // a check of requests allows an ambiguous name
         }
+        Predicate<Topic> isChecked = topic -> sources.stream()
+                .anyMatch(source -> source instanceof InTopic in && in.topic().id() == topic.id());
+        return addresses(queues(sources.stream()), topics, isChecked);
+    }
+
+    /** Like {@link #destinations}, for what triggers a function. */
+    private Set<String> inputs(Set<String> accounts, String function, List<Topic> topics) {
+        Set<QueueKey> queues = functions.current().mappings().stream()
+.filter(mapping -> accounts.contains(mapping.queue().account()))
+                .filter(mapping -> mapping.function().name().equals(function))
+                .map(EventSourceMapping::queue)
+                .collect(Collectors.toSet());
+        Predicate<Topic> invokesIt = topic -> topic.subscriptions().stream()
+                .flatMap(each -> FunctionArn.parse(each.endpoint().address()).stream())
+                .anyMatch(arn -> arn.name().equals(function));
+        return addresses(queues, topics, invokesIt);
+    }
+
+    /** The names and addresses of the queues, of the topics that feed them, and of the wanted topics. */
+    private static Set<String> addresses(Set<QueueKey> queues, List<Topic> topics, Predicate<Topic> wanted) {
         Set<String> destinations = new HashSet<>();
-        Set<QueueKey> queues = queues(sources.stream());
         for (QueueKey queue : queues) {
             destinations.add(queue.name());
             destinations.add(QueueArn.of(queue).toString());
             destinations.add("/" + queue.account() + "/" + queue.name());
         }
-        Stream<Topic> checkedTopics = sources.stream()
-                .flatMap(source -> source instanceof InTopic in ? Stream.of(in.topic()) : Stream.empty());
-        Stream.concat(checkedTopics, finder.topicsFeeding(accounts, queues).stream())
-                .forEach(topic -> {
-                    destinations.add(topic.key().name());
-                    destinations.add(TopicArn.of(topic.key()).toString());
-                });
+        for (Topic topic : topics) {
+            if (wanted.test(topic) || topic.subscriptions().stream().map(topic::queueOf).anyMatch(queues::contains)) {
+                destinations.add(topic.key().name());
+                destinations.add(TopicArn.of(topic.key()).toString());
+            }
+        }
         return destinations;
     }
 

@@ -186,13 +186,8 @@ final class SourceFinder {
                 : in.consumerGroups().stream().anyMatch(consumerGroup -> queue.maxReceiveCount(consumerGroup) > 0);
     }
 
-    /** The accounts' topics that have a subscription for one of the queues. */
-    List<Topic> topicsFeeding(Set<String> accounts, Set<QueueKey> fed) {
-        return topics.search(accounts, "", MAX_TOPICS).stream()
-                .filter(topic -> topic.subscriptions().stream()
-                        .flatMap(subscription -> Stream.ofNullable(topic.queueOf(subscription)))
-                        .anyMatch(fed::contains))
-                .toList();
+    List<Topic> topics(Set<String> accounts) {
+        return topics.search(accounts, "", MAX_TOPICS);
     }
 
     LogicalIds logicalIds(Set<String> accounts) {
@@ -201,7 +196,7 @@ final class SourceFinder {
 
     private List<EventSource> existing(Set<String> accounts, SourceFilter filter) {
         return filter.isAboutTopics()
-                ? ofTopics(topics.search(accounts, "", MAX_TOPICS))
+                ? ofTopics(topics(accounts))
                 : ofQueues(accounts.stream()
                         .flatMap(account -> queues.ofAccount(account).stream())
                         .toList());
