@@ -46,7 +46,8 @@ final class FunctionFinder {
     }
 
     /**
-     * Finds a declared function by its logical ID, or by its name unless a queue has the same.
+     * Finds a declared function by its logical ID, or by its name. A queue with that name takes precedence, unless
+     * it triggers a template's function of that name.
      *
      * @return null if the name should be taken for a queue's
      * @throws CheckFailedException if nothing triggers the function, or the name is a misspelled logical ID
@@ -56,7 +57,12 @@ final class FunctionFinder {
         LogicalIds ids = sources.logicalIds(accounts);
         Optional<TemplateResource> declared = ids.find(name, Kind.FUNCTION);
         SourceFilter asQueue = SourceFilter.ofQueue(name, null, region);
-        if (declared.isEmpty() && !sources.find(accounts, asQueue).isEmpty()) {
+        boolean isNamedLikeItsQueue = ids.of(Kind.FUNCTION).anyMatch(each -> each.name().equals(name))
+                && registry.current().mappings().stream()
+                        .filter(mapping -> accounts.contains(mapping.queue().account()))
+                        .filter(mapping -> mapping.function().name().equals(name))
+                        .anyMatch(mapping -> mapping.queue().name().equals(ids.nameOf(name, Kind.QUEUE)));
+        if (declared.isEmpty() && !isNamedLikeItsQueue && !sources.find(accounts, asQueue).isEmpty()) {
             return null;
         }
         String functionName = ids.nameOf(name, Kind.FUNCTION);

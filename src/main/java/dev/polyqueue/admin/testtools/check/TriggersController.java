@@ -88,7 +88,8 @@ class TriggersController {
      * run fails 3 seconds later.
      *
      * @param name the queue, specified as in {@code findEvents}. Or a function's logical ID or name: the handler then
-     *     runs in its place, with the triggers and subscriptions that its template or queue file declares
+     *     runs in its place, with the triggers and subscriptions that its template or queue file declares. A name that
+     *     a template's function shares with its queue means the function
      * @param region the queue's region, if more than one queue has that name
      */
     @PostMapping("/queues/{queue}/triggers")

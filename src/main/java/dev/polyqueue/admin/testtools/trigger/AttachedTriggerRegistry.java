@@ -48,7 +48,7 @@ public final class AttachedTriggerRegistry {
         if (request.hasMembers()) {
             throw new InvalidRequestException("The function " + function.name()
                     + " takes its batch size, window, filters and partial failures from its template or queue file."
-                    + " To set them in the test, attach the handler to a queue instead");
+                    + " To set them in the test, attach the handler to a queue instead (by ARN if they share a name)");
         }
         checkReachable(request.endpoint());
         return database.call(() -> mappings.attach(function, request.endpoint(), request.concurrency()));
