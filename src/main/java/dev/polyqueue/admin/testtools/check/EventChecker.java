@@ -29,6 +29,7 @@ class EventChecker {
     private final CountedWait countedWait;
     private final WrongAccountDetector wrongAccount;
     private final InactiveFunctionDetector inactiveFunctions;
+    private final UnmatchedMessageFinder unmatched;
     private final MessageDescriber describer;
     private final DatabaseBulkhead database;
     private final AccountWarningLog warnings;
@@ -39,6 +40,7 @@ class EventChecker {
             CountedWait countedWait,
             WrongAccountDetector wrongAccount,
             InactiveFunctionDetector inactiveFunctions,
+            UnmatchedMessageFinder unmatched,
             MessageDescriber describer,
             DatabaseBulkhead database,
             AccountWarningLog warnings) {
@@ -47,6 +49,7 @@ class EventChecker {
         this.countedWait = countedWait;
         this.wrongAccount = wrongAccount;
         this.inactiveFunctions = inactiveFunctions;
+        this.unmatched = unmatched;
         this.describer = describer;
         this.database = database;
         this.warnings = warnings;
@@ -67,7 +70,7 @@ class EventChecker {
         check.findSources(); // refuses an ambiguous name at once
         Optional<Objection> objection = countedWait.await(accounts, expected, check::count);
         try {
-            return !expected.isExact() && check.hasEnough() ? check.result() : check.conclude(objection);
+            return !expected.isExact() && check.hasEnough() ? check.pass() : check.conclude(objection);
         } catch (CheckFailedException failure) {
             throw failure.followedBy(inactiveFunctions.describe(accounts, filter.sources(), expected.deadline()));
         }
@@ -128,7 +131,10 @@ class EventChecker {
             return sourceHasEvents && expected.isMetBy(selected.size());
         }
 
-        Found result() {
+        Found pass() {
+            if (expected.count() > 0 && (filter.selectsOnly(EventType.SKIPPED) || filter.selectsOnly(EventType.DROPPED))) {
+                selected.forEach(unmatched::markIntended);
+            }
             return new Found(List.copyOf(selected), cursor.position());
         }
 
@@ -148,8 +154,9 @@ class EventChecker {
             if (isCheck && selected.isEmpty() && filter.selectsOnly(EventType.DEAD_LETTERED)) {
                 checkDeadLetterQueue(sources);
             }
+            EventExplanation explanation = new EventExplanation(filter, sources, expected, describer);
             if (!expected.isMetBy(selected.size())) {
-                String text = new EventExplanation(filter, sources, expected, describer).of(selected, cursor.all());
+                String text = explanation.of(selected, cursor.all());
                 throw selected.size() > expected.count()
                         ? CheckFailedException.conflict("UnexpectedEvent", text, accounts)
                         : CheckFailedException.timeout(
@@ -166,10 +173,14 @@ class EventChecker {
             }
             objection.ifPresent(reason -> reason.refuse(accounts, claim));
             if (expected.isNone()) {
-                warnOfNearMisses(sources);
+                String account = Collections.min(accounts); // any will do, because they are listed and reset together
+                explanation.warnings(cursor.all()).forEach(warning -> warnings.add(account, warning));
                 inactiveFunctions.warn(accounts, filter.sources(), claim, expected.deadline());
             }
-            return result();
+            if (expected.isExact() && filter.selectsDeliveries()) {
+                explanation.keptOutByFilters(cursor.all()).forEach(unmatched::markIntended);
+            }
+            return pass();
         }
 
         /** A check for no message with the ID 42 must not pass merely because the message has the ID "42". */
@@ -179,13 +190,6 @@ class EventChecker {
                         + describer.nearMiss(event, filter.differences(event));
                 throw CheckFailedException.conflict("NearMiss", text, accounts);
             });
-        }
-
-        private void warnOfNearMisses(List<EventSource> sources) {
-            String account = Collections.min(accounts); // any will do, because they are listed and reset together
-            new EventExplanation(filter, sources, expected, describer)
-                    .warnings(cursor.all())
-                    .forEach(warning -> warnings.add(account, warning));
         }
 
         private void checkDeadLetterQueue(List<EventSource> sources) {

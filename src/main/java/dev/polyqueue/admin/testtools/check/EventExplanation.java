@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the failure message of an event check: what was expected, what came close, and what became of the messages.
- * Also builds the warnings of a check for none that has passed.
+ * Also builds the warnings of a check that has passed, and finds the skips that it relied on.
  */
 final class EventExplanation {
 
@@ -98,6 +98,16 @@ final class EventExplanation {
                 .toList();
     }
 
+    /** The unmatched messages that the check would have counted on arrival, except near misses, which stay suspect. */
+    List<MessageEvent> keptOutByFilters(List<MessageEvent> all) {
+        List<MessageEvent> keptOut = all.stream()
+                .filter(event -> UnmatchedMessageFinder.isUnmatched(event) && filter.selectsMessage(event))
+                .filter(event -> event.source() instanceof InQueue in ? groupSkip(event, in).isPresent() : concerns(event.source()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        keptOut.removeAll(describer.nearFilterMisses(keptOut.stream()).toList());
+        return keptOut;
+    }
+
     private static List<MessageEvent> latestFirst(List<MessageEvent> all) {
         List<MessageEvent> latest = new ArrayList<>(all.subList(Math.max(0, all.size() - MAX_EVENTS), all.size()));
         Collections.reverse(latest);
@@ -158,7 +168,7 @@ final class EventExplanation {
 
     private Optional<MessageEvent> directSkip(MessageEvent event) {
         if (event.source() instanceof InQueue in && event.type() == EventType.SENT && !filter.selectsSource(in)) {
-            return filter.skip(event, group -> filter.selectsSource(new InQueue(in.queue(), group)));
+            return groupSkip(event, in);
         }
         if (event.source() instanceof InTopic in && event.isNotSelected()) {
             MessageEvent narrowed = filter.sources().isAboutQueues()
@@ -168,6 +178,10 @@ final class EventExplanation {
                     .filter(skip -> !((InTopic) skip.source()).subscriptions().isEmpty() && concerns(skip.source()));
         }
         return Optional.empty();
+    }
+
+    private Optional<MessageEvent> groupSkip(MessageEvent event, InQueue in) {
+        return filter.skip(event, group -> filter.selectsSource(new InQueue(in.queue(), group)));
     }
 
     private static MessageCopy copyOf(MessageEvent skipped) {

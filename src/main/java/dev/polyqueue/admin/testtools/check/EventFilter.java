@@ -182,6 +182,11 @@ final class EventFilter {
         return types.isEmpty() || types.contains(event.type());
     }
 
+    /** Whether it counts a type of event that a message has if it passes the filters and is processed. */
+    boolean selectsDeliveries() {
+        return types.isEmpty() || Stream.of(EventType.PUSHED, EventType.SENT, EventType.RECEIVED, EventType.DELETED).anyMatch(types::contains);
+    }
+
     boolean namesType(EventType type) {
         return types.contains(type);
     }

@@ -9,7 +9,9 @@ import dev.polyqueue.admin.testtools.history.History;
 import dev.polyqueue.admin.testtools.history.MessageEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -23,6 +25,10 @@ import org.springframework.stereotype.Component;
 final class UnmatchedMessageFinder {
 
     private static final int MAX_SOURCES = 10;
+    private static final int MAX_INTENDED = 100_000;
+
+    /** The numbers of the latest events that checks asked for. Numbers are never reused, so a reset can leave them. */
+    private final NavigableSet<Long> intended = new ConcurrentSkipListSet<>();
 
     private final History history;
     private final MessageDescriber describer;
@@ -32,15 +38,22 @@ final class UnmatchedMessageFinder {
         this.describer = describer;
     }
 
+    /** Notes that a check has asked for this skip or drop, so that it gets no warning. */
+    void markIntended(MessageEvent event) {
+        if (intended.add(event.number()) && intended.size() > MAX_INTENDED) {
+            intended.pollFirst();
+        }
+    }
+
     /** Returns one example since the last reset for each queue and topic: the first near miss, or else the first. */
     List<MessageEvent> examples(Set<String> accounts) {
-        return bySource(history.sinceReset(accounts)).map(this::example).toList();
+        return bySource(history.sinceReset(accounts).stream()).map(this::example).toList();
     }
 
     /** Returns one warning for each queue and topic, with the number of its messages and an example. */
     List<String> warnings(Set<String> accounts) {
         EventCursor cursor = new EventCursor(history, accounts, null);
-        return bySource(cursor.all())
+        return bySource(cursor.all().stream().filter(event -> !intended.contains(event.number())))
                 .map(events -> describer.unmatched(example(events), events.size(), cursor.isIncomplete()))
                 .toList();
     }
@@ -49,8 +62,8 @@ final class UnmatchedMessageFinder {
         return describer.nearFilterMisses(events.stream()).findFirst().orElse(events.get(0));
     }
 
-    private static Stream<List<MessageEvent>> bySource(List<MessageEvent> events) {
-        return events.stream()
+    private static Stream<List<MessageEvent>> bySource(Stream<MessageEvent> events) {
+        return events
                 .filter(UnmatchedMessageFinder::isUnmatched)
                 .collect(Collectors.groupingBy(
                         UnmatchedMessageFinder::queueOrTopic, LinkedHashMap::new, Collectors.toList()))

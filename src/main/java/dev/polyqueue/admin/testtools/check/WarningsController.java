@@ -40,8 +40,8 @@ class WarningsController {
     /**
      * Lists an account's warnings. Warnings cover what has happened since the last reset, such as a delivery that AWS
      * would reject. Each is listed once. Messages that reached no consumer group, function or subscription come first,
-     * with a count and an example for up to ten queues and topics. Next come up to ten queues whose consumers
-     * outlasted the visibility timeout, and up to ten warnings about queues that a
+     * unless a check asked for that, with a count and an example for up to ten queues and topics. Next come up to ten
+     * queues whose consumers outlasted the visibility timeout, and up to ten warnings about queues that a
      * test waited on to become idle, but that had no messages or had dead letters that no check looked at. Up to ten
      * other warnings follow, and a final line tells you if there are more.
      */
