@@ -4,6 +4,7 @@ import com.grack.nanojson.JsonObject;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A handler that was {@linkplain Polyqueue#trigger attached} to a queue. */
 public final class Trigger implements AutoCloseable {
@@ -18,11 +19,11 @@ public final class Trigger implements AutoCloseable {
     private JsonObject attached = new JsonObject();
     private boolean closed;
 
-    Trigger(TestTools tools, String queue, TriggerSpec spec, Consumer<String> warn) {
+    Trigger(TestTools tools, String queue, TriggerSpec spec, Supplier<Consumer<String>> warningSink) {
         this.tools = tools;
         this.queue = queue;
         this.members = spec.members();
-        this.listener = new TriggerListener(spec.invoked(), this::function, warn);
+        this.listener = new TriggerListener(spec.invoked(), this::function, warningSink);
     }
 
     /** Also after a reset, which removes all triggers from the server. */

@@ -46,13 +46,13 @@ final class TriggerListener implements AutoCloseable {
 
     private final Handler handler;
     private final Supplier<Function> function;
-    private final Consumer<String> warn;
+    private final Supplier<Consumer<String>> warningSink;
     private final HttpServer server;
 
-    TriggerListener(Handler handler, Supplier<Function> function, Consumer<String> warn) {
+    TriggerListener(Handler handler, Supplier<Function> function, Supplier<Consumer<String>> warningSink) {
         this.handler = handler;
         this.function = function;
-        this.warn = warn;
+        this.warningSink = warningSink;
         try {
             server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
         } catch (IOException e) {
@@ -113,8 +113,9 @@ final class TriggerListener implements AutoCloseable {
 
     private byte[] invoke(byte[] event) throws IOException {
         ByteArrayOutputStream result = new ByteArrayOutputStream();
+        Consumer<String> warn = warningSink.get(); // first, because the next call can wait for a reset
         Function invoked = function.get();
-        CompletableFuture<Boolean> inTime = warnAtTimeout(invoked);
+        CompletableFuture<Boolean> inTime = warnAtTimeout(invoked, warn);
         try {
             handler.handle(new ByteArrayInputStream(event), result, invoked);
         } finally {
@@ -124,7 +125,7 @@ final class TriggerListener implements AutoCloseable {
     }
 
     /** Warns unless the result is completed in time. It does not wait for the handler, which may never return. */
-    private CompletableFuture<Boolean> warnAtTimeout(Function invoked) {
+    private static CompletableFuture<Boolean> warnAtTimeout(Function invoked, Consumer<String> warn) {
         long seconds = invoked.timeout().toSeconds();
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
         var unused = inTime.completeOnTimeout(false, seconds, TimeUnit.SECONDS).thenAccept(returned -> {

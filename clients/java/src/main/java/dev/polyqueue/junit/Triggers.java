@@ -14,7 +14,9 @@ final class Triggers {
     private final TestTools tools;
     private final List<Trigger> ofTest = new ArrayList<>();
     private final List<Trigger> ofClasses = new ArrayList<>();
-    private final Set<String> warnings = new CopyOnWriteArraySet<>();
+
+    /** Replaced when a test ends, so that a handler that is still running cannot add to the next test's. */
+    private volatile Set<String> warnings = new CopyOnWriteArraySet<>();
 
     /** Null while triggers belong to a test. */
     private @Nullable Consumer<Trigger> closeWithClass;
@@ -35,7 +37,7 @@ final class Triggers {
     }
 
     synchronized Trigger attach(String queue, TriggerSpec spec) {
-        Trigger trigger = new Trigger(tools, queue, spec, warnings::add);
+        Trigger trigger = new Trigger(tools, queue, spec, this::warningSink);
         trigger.attach();
         if (closeWithClass == null) {
             ofTest.add(trigger);
@@ -46,22 +48,34 @@ final class Triggers {
         return trigger;
     }
 
+    /** Takes the warnings about an invocation that starts now, and prints those that come too late for its test. */
+    @SuppressWarnings("ReferenceEquality") // two tests' warnings may be equal
+    private Consumer<String> warningSink() {
+        Set<String> ofThisTest = warnings;
+        return warning -> {
+            if (ofThisTest.add(warning) && ofThisTest != warnings) {
+                System.err.println("Polyqueue warning from an earlier test: " + warning);
+            }
+        };
+    }
+
     /** What the handlers have done since the last reset that would fail on AWS. */
     Stream<String> warnings() {
         return warnings.stream();
     }
 
     synchronized void beforeReset() {
+        warnings = new CopyOnWriteArraySet<>();
         close(ofTest);
     }
 
     synchronized void afterReset() {
-        warnings.clear();
+        warnings = new CopyOnWriteArraySet<>(); // a class's handler may have started during the reset
         ofClasses.forEach(Trigger::attach);
     }
 
     synchronized void closeAll() {
-        close(ofTest);
+        beforeReset();
         close(ofClasses);
     }
 
