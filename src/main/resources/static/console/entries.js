@@ -14,7 +14,7 @@ const EVENTS = {
   deduplicated: ['Deduplicated', 'gone'],
   dropped: ['Dropped', 'dead'],
   received: ['Received', 'inFlight'],
-  extended: ['Extended', 'inFlight'],
+  extended: ['Timeout changed', 'inFlight'],
   released: ['Released', 'visible'],
   lateDelete: ['Late delete', 'dead'],
   lateExtension: ['Late extension', 'dead'],

@@ -265,7 +265,7 @@ const EVENTS = {
   deduplicated: 'Duplicate ignored',
   dropped: 'Dropped',
   received: 'Received',
-  extended: 'Visibility timeout extended',
+  extended: 'Visibility timeout changed',
   released: 'Released',
   deadLettered: 'Moved to the dead-letter queue',
   redriven: 'Returned by a redrive',
@@ -305,7 +305,9 @@ function history(events, hasGroups) {
             maxReceiveCount && usedReceives(events, events[i]),
             (type === 'sent' || type === 'published') && ` to ${queue ?? topic}`,
             type === 'sent' && hasGroups && recipientsOf(events[i]),
-            client && ` by ${client} `,
+            type === 'extended' && ` to ${Math.round((Date.parse(visibleAt) - Date.parse(time)) / 1000)} s`,
+            client && ` by ${client}`,
+            ' ',
             visibleAt &&
               (type === 'received' || type === 'extended') &&
               small('until ', when(visibleAt, momentAfter(time, visibleAt))),

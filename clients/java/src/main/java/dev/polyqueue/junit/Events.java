@@ -75,7 +75,7 @@ public final class Events {
         return inQueue(queue).type("purged");
     }
 
-    /** A consumer extended a message's visibility timeout. */
+    /** A consumer changed a message's visibility timeout to any value but 0, even a shorter one. */
     public static Events extended(String queue) {
         return inQueue(queue).type("extended");
     }

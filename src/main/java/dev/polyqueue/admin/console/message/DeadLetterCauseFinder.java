@@ -56,8 +56,8 @@ public final class DeadLetterCauseFinder {
                 .filter(each -> each.name().replace("_", "").equalsIgnoreCase(wanted))
                 .findFirst();
         if (kind.isEmpty() && !wanted.equals("none")) {
-            throw new InvalidRequestException("cause must be lateDelete, lateExtension, released, noResponse,"
-                    + " functionFailed, pushFailed, unknown or none, not " + wanted);
+            throw new InvalidRequestException("cause must be lateDelete, lateExtension, released, timeoutChanged,"
+                    + " noResponse, functionFailed, pushFailed, unknown or none, not " + wanted);
         }
         Function<Message, Optional<DeadLetterCause>> causes = in(queue, group);
         return filter.and(

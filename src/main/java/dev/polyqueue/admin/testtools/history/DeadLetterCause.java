@@ -12,7 +12,8 @@ import org.apache.commons.lang3.StringUtils;
  * Why a message became a dead letter, as far as this server knows.
  *
  * @param kind {@code lateDelete}: the consumer finished too late. {@code lateExtension}: it was still working after the
- *     visibility timeout. {@code released}: it released the message. {@code noResponse}: it did none of these.
+ *     visibility timeout. {@code released}: it last changed the timeout to 0. {@code timeoutChanged}: it last changed
+ *     the timeout to another value. {@code noResponse}: it did none of these.
  *     {@code functionFailed}: a trigger's function failed. {@code pushFailed}: a topic could not deliver the message.
  *     {@code unknown}: the history is off or incomplete
  * @param explanation the evidence, such as the function's error
@@ -26,6 +27,8 @@ public record DeadLetterCause(Kind kind, String explanation) {
         LATE_EXTENSION,
         @JsonProperty("released")
         RELEASED,
+        @JsonProperty("timeoutChanged")
+        TIMEOUT_CHANGED,
         @JsonProperty("noResponse")
         NO_RESPONSE,
         @JsonProperty("functionFailed")
@@ -75,12 +78,12 @@ public record DeadLetterCause(Kind kind, String explanation) {
             return NOT_RECORDED;
         }
         String received = "It was received " + FailureTexts.count(copy.receives(), "time");
-        return copy.releases() > 0
-                ? new DeadLetterCause(
-                        Kind.RELEASED,
-                        received + ", and released or made visible sooner "
-                                + FailureTexts.count(copy.releases(), "time") + ".")
-                : new DeadLetterCause(Kind.NO_RESPONSE, received + ", and no consumer has deleted or released it.");
+        MessageEvent change = copy.change();
+        if (change == null) {
+            return new DeadLetterCause(Kind.NO_RESPONSE, received + ", and no consumer deleted it. Check the handler's log.");
+        }
+        long seconds = Math.round((change.visibleAt() - change.time()) / 1000.0);
+        return new DeadLetterCause(change.type() == EventType.RELEASED ? Kind.RELEASED : Kind.TIMEOUT_CHANGED, received + ". A consumer changed the timeout to " + seconds + " s, and never deleted it.");
     }
 
     private static DeadLetterCause quoting(Kind kind, MessageEvent event) {

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number its position in the sequence of all events and requests
  * @param type in a queue: {@code sent} (also for the arrival of a dead letter), {@code deduplicated}, {@code dropped},
- *     {@code received}, {@code extended}, {@code released}, {@code lateDelete} and {@code lateExtension} (a consumer
- *     came after its visibility timeout), {@code invokeFailed} (a Lambda function failed),
+ *     {@code received}, {@code extended} (its timeout was changed to any value but 0), {@code released},
+ *     {@code lateDelete} and {@code lateExtension} (a consumer came after its visibility timeout),
+ *     {@code invokeFailed} (a Lambda function failed),
  *     {@code deadLettered}, {@code redriven}, {@code deleted}, {@code expired} or {@code purged}. In a topic:
  *     {@code published}, {@code deduplicated}, {@code skipped} (one event for all subscriptions that did not select
  *     the message or are not confirmed, and one for each function without an endpoint), {@code pushed},

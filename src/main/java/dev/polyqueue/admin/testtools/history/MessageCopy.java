@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param receives its receive count there
  * @param failure its latest {@code invokeFailed} event there, if any
  * @param late its latest {@code lateDelete} event there, or else its latest {@code lateExtension} event, if any
- * @param releases how often a consumer has released it there, or has shortened its visibility timeout, which is how
- *     MNS consumers and backoffs give a message back
+ * @param change its latest {@code released} or {@code extended} event there that a consumer has caused, if any
  */
 public record MessageCopy(
         EventSource source,
@@ -24,22 +23,20 @@ public record MessageCopy(
         int receives,
         @Nullable MessageEvent failure,
         @Nullable MessageEvent late,
-        int releases) {
+        @Nullable MessageEvent change) {
 
     /** The state after a message's first event in a source. */
     public static MessageCopy first(EventSource source, MessageEvent event) {
-        return new MessageCopy(source, event.number(), event, 0, null, null, 0).after(source, event);
+        return new MessageCopy(source, event.number(), event, 0, null, null, null).after(source, event);
     }
 
     /** @param current the source as the event knows it */
     MessageCopy after(EventSource current, MessageEvent event) {
         EventType type = event.type();
         if (type == EventType.SENT) { // an OCI dead letter that returns starts over
-            return new MessageCopy(current, arrival, event, 0, null, null, 0);
+            return new MessageCopy(current, arrival, event, 0, null, null, null);
         }
-        boolean isGivenBack = type == EventType.RELEASED
-                ? event.detail() == null
-                : type == EventType.EXTENDED && event.visibleAt() < last.visibleAt();
+        boolean isRelease = type == EventType.RELEASED && event.detail() == null;
         boolean isMoreTelling = type == EventType.LATE_DELETE || late == null || late.type() == type;
         return new MessageCopy(
                 current,
@@ -48,7 +45,7 @@ public record MessageCopy(
                 event.takesBackReceive() ? Math.max(0, receives - 1) : receives + (type == EventType.RECEIVED ? 1 : 0),
                 type == EventType.INVOKE_FAILED ? event : failure,
                 type.isLate() && isMoreTelling ? event : late,
-                releases + (isGivenBack ? 1 : 0));
+                isRelease || type == EventType.EXTENDED && receives > 0 ? event : change);
     }
 
     /** Returns the current state of every copy of the messages that the events refer to. */
