@@ -2993,11 +2993,12 @@ components:
       properties:
         kind:
           type: string
-          description: "`lateDelete`: the consumer finished too late. `lateExtension`: it was still working after the visibility timeout. `released`: it released the message. `noResponse`: it did none of these. `functionFailed`: a trigger's function failed. `pushFailed`: a topic could not deliver the message. `unknown`: the history is off or incomplete"
+          description: "`lateDelete`: the consumer finished too late. `lateExtension`: it was still working after the visibility timeout. `released`: it last changed the timeout to 0. `timeoutChanged`: it last changed the timeout to another value. `noResponse`: it did none of these. `functionFailed`: a trigger's function failed. `pushFailed`: a topic could not deliver the message. `unknown`: the history is off or incomplete"
           enum:
           - lateDelete
           - lateExtension
           - released
+          - timeoutChanged
           - noResponse
           - functionFailed
           - pushFailed
@@ -3198,7 +3199,7 @@ components:
           description: Its position in the sequence of all events and requests
         type:
           type: string
-          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended` (its timeout was changed to any value but 0), `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time

@@ -589,7 +589,7 @@ paths:
       parameters:
       - name: queue
         in: path
-        description: "The queue, specified as in `findEvents`. Or a function's logical ID or name: the handler then runs in its place, with the triggers and subscriptions that its template or queue file declares"
+        description: "The queue, specified as in `findEvents`. Or a function's logical ID or name: the handler then runs in its place, with the triggers and subscriptions that its template or queue file declares. A name that a template's function shares with its queue means the function"
         required: true
         schema:
           type: string
@@ -1089,7 +1089,7 @@ paths:
       tags:
       - Events
       summary: Lists an account's warnings
-      description: "Warnings cover what has happened since the last reset, such as a delivery that AWS would reject. Each is listed once. Messages that reached no consumer group, function or subscription come first, with a count and an example for up to ten queues and topics. Next come up to ten queues whose consumers outlasted the visibility timeout, and up to ten warnings about queues that a test waited on to become idle, but that had no messages or had dead letters that no check looked at. Up to ten other warnings follow, and a final line tells you if there are more."
+      description: "Warnings cover what has happened since the last reset, such as a delivery that AWS would reject. Each is listed once. Messages that reached no consumer group, function or subscription come first, unless a check asked for that, with a count and an example for up to ten queues and topics. Next come up to ten queues whose consumers outlasted the visibility timeout, and up to ten warnings about queues that a test waited on to become idle, but that had no messages or had dead letters that no check looked at. Up to ten other warnings follow, and a final line tells you if there are more."
       operationId: listWarnings
       parameters:
       - name: account
@@ -1308,7 +1308,7 @@ components:
           description: Its position in the sequence of all events and requests
         type:
           type: string
-          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended`, `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
+          description: "In a queue: `sent` (also for the arrival of a dead letter), `deduplicated`, `dropped`, `received`, `extended` (its timeout was changed to any value but 0), `released`, `lateDelete` and `lateExtension` (a consumer came after its visibility timeout), `invokeFailed` (a Lambda function failed), `deadLettered`, `redriven`, `deleted`, `expired` or `purged`. In a topic: `published`, `deduplicated`, `skipped` (one event for all subscriptions that did not select the message or are not confirmed, and one for each function without an endpoint), `pushed`, `pushFailed`, `pushAbandoned` or `confirmationFailed`"
         time:
           type: string
           format: date-time
