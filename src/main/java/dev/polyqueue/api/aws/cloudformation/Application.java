@@ -1,6 +1,5 @@
 package dev.polyqueue.api.aws.cloudformation;
 
-import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.CdkManifest;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -15,13 +15,8 @@ import org.apache.commons.lang3.StringUtils;
 /** The templates that are loaded together. They share their exports, their physical names and one budget. */
 final class Application {
 
-    final List<Template> templates = new ArrayList<>();
-    final Exports exports = new Exports();
-    final Budget budget = new Budget();
-    final Translation translation;
-
-    /** Where something is reported that belongs to no single line: the first file. */
-    final Location location;
+    private final List<Template> templates = new ArrayList<>();
+    private final Translation translation;
 
     /** How many templates use each logical ID. */
     private final Map<String, Integer> idCounts = new HashMap<>();
@@ -31,13 +26,14 @@ final class Application {
      * @param supplied values for parameters, and for whatever else only a deployment knows
      */
     Application(
-            Location location,
             List<Value> documents,
             Map<String, CdkManifest.Stack> stacks,
             Map<String, String> supplied,
-            Translation translation) {
-        this.location = location;
-        this.translation = translation;
+            Exports exports,
+            Deployment test,
+            String defaultAccount) {
+        Budget budget = new Budget();
+        List<Deployment> deployments = new ArrayList<>();
         List<String> files =
                 documents.stream().map(document -> document.location().file()).toList();
         Set<String> names = new HashSet<>();
@@ -49,10 +45,18 @@ final class Application {
             while (!names.add(name)) {
                 name += "-" + (templates.size() + 1);
             }
-            Template template = new Template(this, document, name, stack, supplied);
+            Deployment synthesized = stack == null
+                    ? test
+                    : new Deployment(
+                            Objects.toString(stack.account(), test.account()),
+                            Objects.toString(stack.region(), test.region()));
+            Template template = new Template(this, budget, exports, document, name, synthesized, supplied);
             templates.add(template);
-            template.resources.keySet().forEach(id -> idCounts.merge(id, 1, Integer::sum));
+            template.resources().forEach(resource -> idCounts.merge(resource.id(), 1, Integer::sum));
+            deployments.add(synthesized); // the CDK has written it out, whatever a test supplies
+            deployments.add(template.deployment());
         }
+        this.translation = new Translation(test, defaultAccount, deployments);
     }
 
     /** The file's name without extensions, or else the nearest directory that tells it from the other files. */
@@ -70,6 +74,22 @@ final class Application {
         return Stream.of(file.split("[/\\\\]", -1))
                 .map(name -> StringUtils.substringBefore(name, '.'))
                 .toList();
+    }
+
+    List<Template> templates() {
+        return List.copyOf(templates);
+    }
+
+    Translation translation() {
+        return translation;
+    }
+
+    List<Resource> ofType(String... types) {
+        return templates.stream().flatMap(each -> each.ofType(types).stream()).toList();
+    }
+
+    boolean isSharedParameter(String name) {
+        return templates.stream().filter(each -> each.parameter(name) != null).count() > 1;
     }
 
     /** Whether several templates use a logical ID. */

@@ -30,7 +30,7 @@ final class Budget {
     }
 
     /** Resolves a value as the next link in a chain of references. */
-    Object follow(String what, Location location, Supplier<Object> resolve) {
+    <T> T follow(String what, Location location, Supplier<T> resolve) {
         if (chain == MAX_CHAIN) {
             throw invalid(location, what + " is at the end of a chain of more than " + MAX_CHAIN + " references");
         }

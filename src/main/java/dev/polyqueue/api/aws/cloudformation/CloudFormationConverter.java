@@ -7,6 +7,7 @@ import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.AccountMapping;
 import dev.polyqueue.provisioning.CdkManifest;
 import dev.polyqueue.provisioning.TemplateConverter;
+import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -73,18 +74,20 @@ public final class CloudFormationConverter implements TemplateConverter {
         Findings findings = new Findings(problems);
         int before = problems.count();
         try {
+            Exports exports = new Exports();
             Application application = new Application(
-                    first,
                     files.stream().filter(CloudFormationConverter::isTemplate).toList(),
                     stacks(files, findings),
                     supplied,
-                    new Translation(account, settings.region(), settings.account()));
-            Converted converted = new Conversion(application, findings).run(parameters.keySet());
+                    exports,
+                    new Deployment(account, settings.region()),
+                    settings.account());
+            Converted converted = new Conversion(application, exports, findings).run(first, parameters.keySet());
             if (problems.count() == before) {
                 return converted;
             }
         } catch (TemplateException e) {
-            problems.add(e.location, e.getMessage());
+            problems.add(e.location(), e.getMessage());
         } catch (StackOverflowError deep) {
             problems.add(first, "the template is nested too deeply to be read");
         }

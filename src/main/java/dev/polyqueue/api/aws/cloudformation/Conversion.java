@@ -1,120 +1,107 @@
 package dev.polyqueue.api.aws.cloudformation;
 
+import dev.polyqueue.api.aws.cloudformation.Part.Key;
+import dev.polyqueue.api.aws.cloudformation.Part.SkippedTrigger;
 import dev.polyqueue.platform.http.ErrorMessages;
+import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateConverter.Converted;
 import dev.polyqueue.provisioning.TemplateResource;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Turns an application's templates into one queue file, a subject at a time. */
-final class Conversion {
-
-    private final Application application;
-    private final Findings findings;
-    private final Draft draft = new Draft();
-
-    /** What converts each subject of one template. */
-    private record Subjects(
-            QueuesAndTopics queuesAndTopics, Functions functions, Policies policies, OtherStacks otherStacks) {}
-
-    Conversion(Application application, Findings findings) {
-        this.application = application;
-        this.findings = findings;
-    }
+/** Turns an application's templates into one queue file. Each step reads all of them, so their order is irrelevant. */
+record Conversion(Application application, Exports exports, Findings findings) {
 
     /**
-     * Finishes each step for all templates before it starts the next, so that their order does not matter.
-     *
+     * @param file where something is reported that belongs to no single line
      * @param givenKeys the keys of the values that were supplied for these templates alone
      */
-    Converted run(Set<String> givenKeys) {
-        List<Subjects> all = application.templates.stream().map(this::subjects).toList();
-        application.templates.forEach(template -> application.exports.addAll(template, findings));
-        all.forEach(each -> each.functions.register());
-        all.forEach(each -> each.queuesAndTopics.declareQueues());
-        all.forEach(each -> each.queuesAndTopics.declareTopics());
-        all.forEach(each -> each.queuesAndTopics.nameFifoImports());
-        all.forEach(each -> each.queuesAndTopics.declareSubscriptions());
-        all.forEach(each -> each.functions.declareTriggers());
-        all.forEach(each -> each.policies.attach());
-        openExternalQueuesToTopics();
-        List<TemplateResource> resources = new ArrayList<>();
-        all.forEach(each -> resources.addAll(each.functions.resources()));
-        resources.addAll(draft.queuesAndTopics);
+    Converted run(Location file, Set<String> givenKeys) {
+        List<Template> templates = application.templates();
+        Translation translation = application.translation();
+        templates.forEach(template -> exports.addAll(template, findings));
+        OtherStacks otherStacks = new OtherStacks(exports, translation, findings);
+        PropertyReader properties = new PropertyReader(findings);
+        Functions functions = new Functions(application, properties, otherStacks, findings);
 
-        all.forEach(each -> each.otherStacks.warnOfNestedStacks());
-        warnOfExternalQueues();
-        warnOfUnknownKeys(givenKeys);
-        application.templates.forEach(this::warnOfSkippedResources);
-        Value queueFile = application.translation.ofQueueFile(draft.toQueueFile(application.location));
-        return new Converted(queueFile, resources, summary(), findings.warnings());
-    }
+        List<Part> parts = new QueuesAndTopics(properties, otherStacks, functions, findings).read(application);
+        Set<Key> declared = Part.only(Part.Declared.class, parts).map(Part::key).collect(Collectors.toSet());
+        List<Resource> mappings = application.ofType(Resource.MAPPING);
+        parts.addAll(findings.reportEach(mappings, mapping -> functions.trigger(mapping, declared)));
+        Map<String, String> skipped = Part.only(SkippedTrigger.class, parts)
+                .collect(Collectors.toMap(each -> each.key().name(), SkippedTrigger::reason, (first, last) -> last));
+        parts.removeIf(SkippedTrigger.class::isInstance);
+        Set<Key> created = parts.stream().map(Part::key).collect(Collectors.toSet());
+        parts.addAll(findings.reportEach(templates, new Policies(created, findings)::read));
+        Value queueFile = new QueueFileWriter(parts, translation, findings).write(file);
+        List<TemplateResource> resources = new ArrayList<>(functions.resources(translation::ofAddresses, skipped));
+        Part.only(Part.Declared.class, parts).forEach(each -> resources.add(each.toResource()));
 
-    private Subjects subjects(Template template) {
-        PropertyReader properties = new PropertyReader(template, findings);
-        OtherStacks otherStacks = new OtherStacks(template, draft, findings, properties);
-        Functions functions = new Functions(template, draft, findings, properties, otherStacks);
-        return new Subjects(
-                new QueuesAndTopics(template, draft, findings, properties, otherStacks, functions),
-                functions,
-                new Policies(template, draft, findings, properties),
-                otherStacks);
-    }
-
-    /** Such a queue's policy is in the stack that was not given, so assume that it allows the subscriptions. */
-    private void openExternalQueuesToTopics() {
-        Translation local = application.translation;
-        draft.topicsByQueue().forEach((name, topics) -> {
-            Draft.Declaration queue = draft.externalQueues.get(name);
-            if (queue != null && !draft.policyTargets.contains(queue)) {
-                List<String> arns =
-                        topics.stream().map(topic -> local.arn("sns", topic)).toList();
-                queue.keys().put("Policy", SamTransform.policy(arns, local.arn("sqs", name)));
+        Set<Resource> loaded = Collections.newSetFromMap(new IdentityHashMap<>());
+        parts.stream()
+                .filter(part -> !(part instanceof Part.Policy policy && policy.document() == null))
+                .forEach(part -> loaded.add(part.source()));
+        for (Resource nested : application.ofType("AWS::CloudFormation::Stack", "AWS::Serverless::Application")) {
+            if (otherStacks.checkNestedStack(nested, templates)) {
+                loaded.add(nested);
             }
-        });
-    }
-
-    private void warnOfExternalQueues() {
-        draft.externalQueues.forEach((name, queue) -> {
-            if (!application.exports.isInvented(name)) {
-                findings.warn(
-                        queue.location(),
-                        "no template declares the queue " + name + ", so it is created unless it exists");
-            }
-        });
-    }
-
-    private void warnOfUnknownKeys(Set<String> givenKeys) {
-        Set<String> unknown = new HashSet<>(givenKeys);
-        application.templates.forEach(template -> template.knownKeys().forEach(unknown::remove));
-        String subject = application.templates.size() == 1 ? "the template has no" : "no template has a";
-        unknown.forEach(key -> findings.warn(application.location, subject + " parameter named " + key));
-    }
-
-    private void warnOfSkippedResources(Template template) {
-        for (Resource macro : template.ofType(Resource.MACRO)) {
+        }
+        warnOfUnknownKeys(file, givenKeys);
+        for (Resource macro : application.ofType(Resource.MACRO)) {
             findings.warn(macro.location(), "skipping " + macro.id() + ", which has no plain Type");
         }
-        new SourceScanner(template, draft).warn(findings);
+        templates.forEach(template -> new SourceScanner(template, created).warn(findings));
+        return new Converted(
+                queueFile, resources, summary(file, contents(created, parts), loaded), findings.warnings());
     }
 
-    private String summary() {
-        String files = application.templates.stream().map(Template::file).collect(Collectors.joining(", "));
-        String skipped = application.templates.stream()
-                .flatMap(template -> template.resources.values().stream()
-                        .filter(resource -> !template.usedIds.contains(resource.id())))
+    private void warnOfUnknownKeys(Location file, Set<String> givenKeys) {
+        Set<String> unknown = new HashSet<>(givenKeys);
+        application.templates().forEach(template -> template.knownKeys().forEach(unknown::remove));
+        String subject = application.templates().size() == 1 ? "the template has no" : "no template has a";
+        unknown.forEach(key -> findings.warn(file, subject + " parameter named " + key));
+    }
+
+    /** Says what the queue file has, such as {@code 2 queues, 1 topic}. */
+    private static String contents(Set<Key> created, List<Part> parts) {
+        List<String> counts = Stream.of(
+                        count(created.stream().filter(key -> key.kind() == Kind.QUEUE), "queue"),
+                        count(created.stream().filter(key -> key.kind() == Kind.TOPIC), "topic"),
+                        count(Part.only(Part.Subscription.class, parts), "subscription"),
+                        count(created.stream().filter(key -> key.kind() == Kind.FUNCTION), "function"),
+                        count(Part.only(Part.Trigger.class, parts), "trigger"))
+                .filter(text -> !text.startsWith("0 "))
+                .toList();
+        return counts.isEmpty() ? "no queues or topics" : String.join(", ", counts);
+    }
+
+    private static String count(Stream<?> items, String noun) {
+        long number = items.count();
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    private String summary(Location file, String contents, Set<Resource> loaded) {
+        String files = application.templates().stream().map(Template::file).collect(Collectors.joining(", "));
+        String skipped = application.templates().stream()
+                .flatMap(template -> template.resources().stream())
+                .filter(resource -> !loaded.contains(resource))
                 .collect(Collectors.groupingBy(Resource::type, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .map(type -> type.getValue() + " " + type.getKey())
                 .collect(Collectors.joining(", "));
-        return "Loaded " + draft.contents() + " from "
-                + ErrorMessages.abbreviate(files.isEmpty() ? application.location.file() : files)
+        return "Loaded " + contents + " from "
+                + ErrorMessages.abbreviate(files.isEmpty() ? file.file() : files)
                 + (skipped.isEmpty() ? "" : ". Skipped " + ErrorMessages.abbreviate(skipped));
     }
 }

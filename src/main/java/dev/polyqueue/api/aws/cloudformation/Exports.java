@@ -1,10 +1,8 @@
 package dev.polyqueue.api.aws.cloudformation;
 
-import static dev.polyqueue.api.aws.cloudformation.Findings.attempt;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
 import dev.polyqueue.api.aws.Arn;
-import dev.polyqueue.api.aws.cloudformation.TemplateException.Reason;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
 import java.util.HashMap;
@@ -18,10 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The outputs that an application's templates export, by the names under which they are imported. */
 final class Exports {
 
-    /** @param output has a condition and a body, like a resource */
-    private record Export(Template template, Resource output) {}
-
-    private final Map<String, Export> exported = new HashMap<>();
+    private final Map<String, Resource> exported = new HashMap<>();
     private final Map<String, Arn> invented = new HashMap<>();
     private final Set<String> inventedNames = new HashSet<>();
 
@@ -29,19 +24,18 @@ final class Exports {
     void addAll(Template template, Findings findings) {
         template.members(template.at("Outputs")).forEach((id, body) -> {
             Value name = body.at("Export", "Name");
-            Resource output = new Resource(id, "Output", body.location(), body);
-            if (name != null && template.mayExist(output)) {
-                attempt(() -> add(template.exact.text(name), new Export(template, output), findings))
-                        .filter(failure -> failure.reason == Reason.INVALID)
-                        .ifPresent(failure -> findings.error(failure.location, failure.getMessage()));
+            Resource output = new Resource(template, id, "Output", body.location(), body);
+            if (name != null && output.mayExist()) {
+                findings.reportUnlessMissing(() -> output.exact().text(name), missing -> {})
+                        .ifPresent(text -> add(text, output, findings));
             }
         });
     }
 
-    private void add(String name, Export export, Findings findings) {
-        Export first = exported.putIfAbsent(name, export);
-        if (first != null && first.template.mustExist(first.output) && export.template.mustExist(export.output)) {
-            findings.error(export.output.location(), name + " is already exported at " + first.output.location());
+    private void add(String name, Resource output, Findings findings) {
+        Resource first = exported.putIfAbsent(name, output);
+        if (first != null && first.mustExist() && output.mustExist()) {
+            findings.error(output.location(), name + " is already exported at " + first.location());
         }
     }
 
@@ -63,18 +57,18 @@ final class Exports {
     /** Resolves an export in its own template; null if there is none. */
     @Nullable
     String valueOf(String name, Resolver.Mode mode, Location importedAt) {
-        Export export = exported.get(name);
-        if (export == null) {
+        Resource output = exported.get(name);
+        if (output == null) {
             return Objects.toString(invented.get(name), null);
         }
-        Template owner = export.template;
+        Template owner = output.template();
         String what = "the export " + name;
-        return (String) owner.once(List.of(what, mode), what, importedAt, () -> {
-            Value value = export.output.body().at("Value");
-            if (value == null || !owner.exists(export.output)) {
-                throw invalid(export.output.location(), what + " has no value");
+        return owner.once(List.of(what, mode), what, importedAt, () -> {
+            Value value = output.at("Value");
+            if (value == null || !output.exists()) {
+                throw invalid(output.location(), what + " has no value");
             }
-            return new Resolver(owner, mode).text(value);
+            return owner.resolver(mode).text(value);
         });
     }
 }

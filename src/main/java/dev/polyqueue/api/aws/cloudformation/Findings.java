@@ -1,13 +1,17 @@
 package dev.polyqueue.api.aws.cloudformation;
 
-import dev.polyqueue.api.aws.cloudformation.TemplateException.Reason;
+import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
+
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the mistakes and warnings of a conversion, so that one mistake does not hide the others. */
@@ -36,41 +40,48 @@ final class Findings {
         warnings.add(location, text);
     }
 
-    /** Runs a step, and records its mistake. */
-    void report(Runnable step) {
-        attempt(step)
-                .filter(e -> e.key.isEmpty() || missingKeys.add(e.key))
-                .ifPresent(e -> error(e.location, e.getMessage()));
+    /** Returns a step's result, or records its mistake. */
+    <T> Optional<T> report(Supplier<@Nullable T> step) {
+        return attempt(step, failure -> {
+            if (failure.key().isEmpty() || missingKeys.add(failure.key())) {
+                error(failure.location(), failure.getMessage());
+            }
+        });
     }
 
-    /** Like {@link #report}, but a missing value only leaves something out. Returns whether the step succeeded. */
-    boolean reportOrSkip(String what, Runnable step) {
-        return run(step, missing -> warnOfSkipping(what, missing));
+    /** Joins the results for all items, and records the mistakes. */
+    <T, R> List<R> reportEach(List<T> items, Function<T, List<R>> step) {
+        List<R> results = new ArrayList<>();
+        items.forEach(item -> report(() -> step.apply(item)).ifPresent(results::addAll));
+        return results;
+    }
+
+    /** Like {@link #report}, but a missing value only leaves something out. */
+    <T> Optional<T> reportOrSkip(String what, Supplier<@Nullable T> step) {
+        return reportUnlessMissing(step, missing -> warnOfSkipping(what, missing));
     }
 
     /** Like {@link #reportOrSkip}, for a step that reads tags. */
-    void reportOrSkipTag(Runnable step) {
-        run(step, missing -> {
+    <T> Optional<T> reportOrSkipTag(Supplier<@Nullable T> step) {
+        return reportUnlessMissing(step, missing -> {
             if (skippedTags++ == 0) {
                 firstSkippedTag = missing;
             }
         });
     }
 
-    private boolean run(Runnable step, Consumer<TemplateException> ifMissing) {
-        Optional<TemplateException> failure = attempt(step);
-        failure.ifPresent(e -> {
-            if (e.reason == Reason.MISSING) {
-                ifMissing.accept(e);
+    <T> Optional<T> reportUnlessMissing(Supplier<@Nullable T> step, Consumer<TemplateException> ifMissing) {
+        return attempt(step, failure -> {
+            if (failure.isMissingValue()) {
+                ifMissing.accept(failure);
             } else {
-                error(e.location, e.getMessage());
+                error(failure.location(), failure.getMessage());
             }
         });
-        return failure.isEmpty();
     }
 
     private void warnOfSkipping(String what, TemplateException missing) {
-        warn(missing.location, "skipping " + what + " because " + missing.getMessage());
+        warn(missing.location(), "skipping " + what + " because " + missing.getMessage());
     }
 
     /** Returns the warnings, once the conversion has ended. */
@@ -79,18 +90,5 @@ final class Findings {
             warnOfSkipping(skippedTags == 1 ? "a tag" : skippedTags + " tags, the first", firstSkippedTag);
         }
         return warnings.lines();
-    }
-
-    /** Runs a step, and returns its failure unless that ends the whole conversion. */
-    static Optional<TemplateException> attempt(Runnable step) {
-        try {
-            step.run();
-            return Optional.empty();
-        } catch (TemplateException e) {
-            if (e.reason == Reason.TOO_LARGE) {
-                throw e;
-            }
-            return Optional.of(e);
-        }
     }
 }

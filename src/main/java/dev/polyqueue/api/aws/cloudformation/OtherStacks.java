@@ -1,132 +1,123 @@
 package dev.polyqueue.api.aws.cloudformation;
 
-import static dev.polyqueue.api.aws.cloudformation.Findings.attempt;
+import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
+import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
 import dev.polyqueue.api.aws.Arn;
-import dev.polyqueue.api.aws.cloudformation.Draft.Declaration;
+import dev.polyqueue.api.aws.cloudformation.Part.Key;
+import dev.polyqueue.api.aws.cloudformation.Part.Needed;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
-import java.util.HashMap;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Stands in for the queues and topics that a template uses, but whose stacks were not given. */
-record OtherStacks(Template template, Draft draft, Findings findings, PropertyReader properties) {
+record OtherStacks(Exports exports, Translation translation, Findings findings) {
 
     /** What to do about an ARN that has the deployment's account. */
     static final String HOW_TO_TRANSLATE =
             "If you deploy to that account, set AWS::AccountId and AWS::Region in the template parameters";
 
-    private static final String VISIBILITY_TIMEOUT = "VisibilityTimeout";
-    private static final int DEFAULT_VISIBILITY_SECONDS = 30;
-
     /** Leaves room for a prefix and a suffix in a queue's name. */
     private static final int MAX_IMPORT_LENGTH = 60;
 
-    /** If a value imports an ARN that nothing exports, invents one. Other imports of that name then get it too. */
-    void nameImport(Value value, String service, boolean isFifo) {
+    /** Returns a value that can be resolved: if it imports an ARN that nothing exports, a stand-in is exported. */
+    Value withStandIn(Resource owner, Value value, String service, boolean isFifo) {
         if (!"Fn::ImportValue".equals(Resolver.functionOf(value))) {
-            return;
+            return value;
         }
-        String export = template.exact.text(Resolver.argumentOf(value));
-        Exports exports = template.application.exports;
+        Template template = owner.template();
+        String export = owner.exact().text(Resolver.argumentOf(value));
         if (template.supplied(export) == null && !exports.has(export)) {
             String name = "imported-" + Template.shorten(export.replaceAll("[^\\w-]", "-"), MAX_IMPORT_LENGTH)
                     + (isFifo ? ".fifo" : "");
-            exports.invent(export, template.arn(service, name));
+            exports.invent(export, owner.deployment().arn(service, name));
             findings.warn(
                     value.location(),
                     "no template exports " + export + ", so " + name + " stands in for it. Load that stack's template"
                             + " too, or set " + export + " in the template parameters");
         }
+        return value;
+    }
+
+    /** Reads an ARN, as it is in the test's account. */
+    Arn arn(Resource owner, Value value, String service, String what) {
+        String text = owner.exact().text(value);
+        return Arn.parse(translation.ofAddresses(text))
+                .filter(arn -> arn.service().equals(service))
+                .orElseThrow(() -> invalid(value.location(), "this must be the ARN of " + what + ", not " + text));
     }
 
     /** A topic from another stack is created too, so that a test can publish to it. */
-    Declaration topic(Value topicArn) {
-        Arn arn = properties.arn(topicArn, "sns", "a topic");
-        return draft.topics.computeIfAbsent(arn.resource(), name -> {
-            if (!template.application.exports.isInvented(name)) {
-                findings.warn(
-                        topicArn.location(),
-                        "no template declares the topic " + name + ", so it is created with default settings"
-                                + (isLocal(arn) ? "" : ", but not under the ARN " + arn + ". " + HOW_TO_TRANSLATE));
-            }
-            return withDefaults(topicArn.location(), "FifoTopic", name);
-        });
+    Needed topic(Resource owner, Value topicArn) {
+        Arn arn = arn(owner, topicArn, "sns", "a topic");
+        String warning = "no template declares the topic " + arn.resource() + ", so it is created with default settings"
+                + (translation.isLocal(arn) ? "" : ", but not under the ARN " + arn + ". " + HOW_TO_TRANSLATE);
+        return needed(Kind.TOPIC, arn.resource(), owner, topicArn.location(), warning);
     }
 
-    /** Provides the target of a redrive policy. Mistakes are reported when the policy itself is read. */
-    void deadLetterQueue(@Nullable Value redrivePolicy, boolean isFifo) {
-        attempt(() -> Stream.ofNullable(template.exact.evaluate(redrivePolicy))
-                        .flatMap(policy -> Stream.ofNullable(policy.at("deadLetterTargetArn")))
-                        .forEach(target -> queue(target, isFifo)))
-                .ifPresent(reportedLater -> {});
+    /** The target of a resource's redrive policy, if any. Mistakes are reported when the policy itself is read. */
+    List<Needed> deadLetterQueue(Resource owner, boolean isFifo) {
+        return attempt(() -> owner.exact().evaluate(owner.property("RedrivePolicy")))
+                .map(policy -> policy.at("deadLetterTargetArn"))
+                .flatMap(target -> attempt(() -> localQueue(owner, target, isFifo)))
+                .orElse(List.of());
     }
 
-    /** Provides the queue that an ARN names, unless it is in another account or region. */
-    void queue(Value queueArn, boolean isFifo) {
-        nameImport(queueArn, "sqs", isFifo);
-        Arn.parse(template.application.translation.ofAddresses(template.exact.optionalText(queueArn)))
-                .filter(arn -> arn.service().equals("sqs") && isLocal(arn))
-                .ifPresent(arn -> provide(arn.resource(), queueArn.location()));
+    /** The queue that an ARN names, unless it is in another account or region. */
+    List<Needed> localQueue(Resource owner, Value queueArn, boolean isFifo) {
+        String text = owner.exact().optionalText(withStandIn(owner, queueArn, "sqs", isFifo));
+        return Arn.parse(translation.ofAddresses(text))
+                .filter(arn -> arn.service().equals("sqs") && translation.isLocal(arn))
+                .map(arn -> List.of(queue(owner, arn.resource(), queueArn.location())))
+                .orElse(List.of());
     }
 
-    /** Provides a trigger's queue. Lambda refuses one whose visibility timeout is shorter than the function's. */
-    void triggerQueue(String name, Location usedAt, int timeoutSeconds) {
-        provide(name, usedAt);
-        Declaration queue = draft.externalQueues.get(name);
-        if (queue != null
-                && timeoutSeconds > (int) queue.keys().getOrDefault(VISIBILITY_TIMEOUT, DEFAULT_VISIBILITY_SECONDS)) {
-            queue.keys().put(VISIBILITY_TIMEOUT, timeoutSeconds);
+    /** Unless the deployment's account is known, the name of a declared queue is taken to mean that queue. */
+    boolean isInAnotherAccount(Arn queue, Deployment deployment, Set<Key> declared) {
+        return !translation.isLocalAccount(queue.account())
+                && !(translation.isLocalAccount(deployment.account())
+                        && declared.contains(new Key(Kind.QUEUE, queue.resource())));
+    }
+
+    Needed queue(Resource owner, String name, Location usedAt) {
+        String warning = "no template declares the queue " + name + ", so it is created unless it exists";
+        return needed(Kind.QUEUE, name, owner, usedAt, warning);
+    }
+
+    private Needed needed(Kind kind, String name, Resource owner, Location at, String warning) {
+        Value settings = Value.of(at, Map.of(kind == Kind.QUEUE ? "FifoQueue" : "FifoTopic", name.endsWith(".fifo")));
+        return new Needed(new Key(kind, name), owner, settings, exports.isInvented(name) ? "" : warning);
+    }
+
+    /** Returns whether a nested stack's template was given. It is never read from where the parent says it is. */
+    boolean checkNestedStack(Resource nested, List<Template> templates) {
+        Optional<Template> child = Stream.of(
+                        nested.at("Properties", "TemplateURL"),
+                        nested.at("Properties", "Location"),
+                        nested.at("Metadata", "aws:asset:path"))
+                .map(path -> Problems.excerpt(Value.text(path)).replaceFirst("^[./]+", ""))
+                .flatMap(path -> templates.stream().filter(other -> other != nested.template() && other.isAt(path)))
+                .findFirst();
+        if (child.isPresent()) {
+            warnOfDefaults(nested, child.get());
+        } else if (nested.mayExist()) {
+            findings.warn(
+                    nested.location(),
+                    "the nested stack " + nested.id() + " is not loaded. To load it, add its template to the list"
+                            + " of files, and supply the parameters that its parent passes to it");
         }
-    }
-
-    private void provide(String name, Location usedAt) {
-        if (draft.queue(name) == null) {
-            draft.externalQueues.put(name, withDefaults(usedAt, "FifoQueue", name));
-        }
-    }
-
-    private static Declaration withDefaults(Location location, String fifoKey, String name) {
-        return new Declaration(location, new HashMap<>(Map.of(fifoKey, name.endsWith(".fifo"))));
-    }
-
-    private boolean isLocal(Arn arn) {
-        Translation translation = template.application.translation;
-        return translation.isLocalAccount(arn.account()) && translation.region.equals(arn.region());
-    }
-
-    /** Names each nested stack whose template was not given. It is never read from where the parent says it is. */
-    void warnOfNestedStacks() {
-        for (Resource nested : template.ofType("AWS::CloudFormation::Stack", "AWS::Serverless::Application")) {
-            Value body = nested.body();
-            Optional<Template> child = Stream.of(
-                            body.at("Properties", "TemplateURL"),
-                            body.at("Properties", "Location"),
-                            body.at("Metadata", "aws:asset:path"))
-                    .map(path -> Problems.excerpt(Value.text(path)).replaceFirst("^[./]+", ""))
-                    .flatMap(path -> template.application.templates.stream()
-                            .filter(other -> other != template && other.isAt(path)))
-                    .findFirst();
-            if (child.isPresent()) {
-                template.usedIds.add(nested.id());
-                warnOfDefaults(nested, child.get());
-            } else if (template.mayExist(nested)) {
-                findings.warn(
-                        nested.location(),
-                        "the nested stack " + nested.id() + " is not loaded. To load it, add its template to the list"
-                                + " of files, and supply the parameters that its parent passes to it");
-            }
-        }
+        return child.isPresent();
     }
 
     /** A parent's parameters are not passed on. Those without a default are reported when they are needed. */
     private void warnOfDefaults(Resource nested, Template child) {
-        List<String> keys = template.members(nested.body().at("Properties", "Parameters")).keySet().stream()
+        List<String> keys = child.members(nested.at("Properties", "Parameters")).keySet().stream()
                 .filter(key -> child.hasDefault(key) && child.supplied(key) == null)
                 .map(child::ownKey)
                 .sorted()

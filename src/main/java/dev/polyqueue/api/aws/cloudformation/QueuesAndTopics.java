@@ -1,27 +1,24 @@
 package dev.polyqueue.api.aws.cloudformation;
 
-import static dev.polyqueue.api.aws.cloudformation.Findings.attempt;
 import static dev.polyqueue.api.aws.cloudformation.PropertyReader.words;
+import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
-import dev.polyqueue.api.aws.cloudformation.Draft.Declaration;
+import dev.polyqueue.api.aws.cloudformation.Part.Key;
+import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
-import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a template's queues, topics and subscriptions. */
-record QueuesAndTopics(
-        Template template,
-        Draft draft,
-        Findings findings,
-        PropertyReader properties,
-        OtherStacks otherStacks,
-        Functions functions) {
+/** Converts queues, topics and subscriptions. */
+record QueuesAndTopics(PropertyReader properties, OtherStacks otherStacks, Functions functions, Findings findings) {
 
     private static final List<String> QUEUE_PROPERTIES = words("""
             QueueName Tags KmsMasterKeyId ContentBasedDeduplication DeduplicationScope DelaySeconds FifoQueue
@@ -35,97 +32,106 @@ record QueuesAndTopics(
             TopicArn Protocol Endpoint DeliveryPolicy FilterPolicy FilterPolicyScope RawMessageDelivery RedrivePolicy
             Region ReplayPolicy SubscriptionRoleArn""");
 
-    void declareQueues() {
-        properties.forEach(Resource.QUEUE, queue -> {
-            String name = template.name(queue);
-            otherStacks.deadLetterQueue(template.property(queue, "RedrivePolicy"), name.endsWith(".fifo"));
-            declare(queue, Kind.QUEUE, QUEUE_PROPERTIES, draft.queues);
-            draft.externalQueues.remove(name); // an earlier queue has named it as its dead-letter queue
+    List<Part> read(Application application) {
+        List<Part> parts = new ArrayList<>(readEach(application.ofType(Resource.QUEUE), this::queue));
+        parts.addAll(readEach(application.ofType(Resource.TOPIC), this::topic));
+        List<Resource> subscriptions = application.ofType(Resource.SUBSCRIPTION);
+        // An imported topic must be FIFO if any subscription to it has a FIFO queue, so those name it first
+        subscriptions.forEach(each -> findings.report(() -> each.exists() && isFifo(each) ? topicOf(each) : null));
+        parts.addAll(readEach(subscriptions, this::subscription));
+        return parts;
+    }
+
+    private List<Part> readEach(List<Resource> resources, Function<Resource, List<Part>> read) {
+        return findings.reportEach(resources, each -> each.exists() ? read.apply(each) : List.of());
+    }
+
+    private List<Part> queue(Resource queue) {
+        boolean isFifo = queue.name().endsWith(".fifo");
+        List<Part> parts = new ArrayList<>(otherStacks.deadLetterQueue(queue, isFifo));
+        parts.add(declare(queue, Kind.QUEUE, QUEUE_PROPERTIES));
+        return parts;
+    }
+
+    private List<Part> topic(Resource topic) {
+        Part declared = declare(topic, Kind.TOPIC, TOPIC_PROPERTIES);
+        List<Part> parts = new ArrayList<>(List.of(declared));
+        findings.report(() -> topic.exact().items(topic.property("Subscription")))
+                .map(items -> findings.reportEach(items, item -> inline(topic, declared.key(), item)))
+                .ifPresent(parts::addAll);
+        return parts;
+    }
+
+    private Part declare(Resource resource, Kind kind, List<String> valid) {
+        Map<String, Object> settings = properties.copy(resource, valid);
+        settings.put("tags", properties.tags(resource));
+        return new Part.Declared(new Key(kind, resource.name()), resource, Value.of(resource.location(), settings));
+    }
+
+    private List<Part> inline(Resource topic, Key key, Value item) {
+        Value inline = topic.exact().evaluate(item);
+        if (inline == null) {
+            return List.of();
+        }
+        var keys = properties.copy(topic.template(), inline, "an inline subscription", List.of("Protocol", "Endpoint"));
+        return subscribe(topic, key, Value.of(inline.location(), keys), inline.at("Endpoint"));
+    }
+
+    private List<Part> subscription(Resource subscription) {
+        Value topicArn = topicOf(subscription);
+        List<Part> parts = new ArrayList<>(otherStacks.deadLetterQueue(subscription, isFifo(subscription)));
+        Value settings = Value.of(subscription.location(), properties.copy(subscription, SUBSCRIPTION_PROPERTIES));
+        findings.report(() -> otherStacks.topic(subscription, topicArn)).ifPresent(topic -> {
+            parts.add(topic);
+            parts.addAll(subscribe(subscription, topic.key(), settings, subscription.property("Endpoint")));
         });
+        return parts;
     }
 
-    void declareTopics() {
-        properties.forEach(Resource.TOPIC, this::topic);
+    private Value topicOf(Resource subscription) {
+        return otherStacks.withStandIn(subscription, subscription.required("TopicArn"), "sns", isFifo(subscription));
     }
 
-    /** An imported topic must be FIFO if any subscription to it, in any template, has a FIFO queue. */
-    void nameFifoImports() {
-        properties.forEach(Resource.SUBSCRIPTION, subscription -> {
-            if (isFifo(template.property(subscription, "Endpoint"))) {
-                otherStacks.nameImport(properties.required(subscription, "TopicArn"), "sns", true);
-            }
-        });
+    private static boolean isFifo(Resource subscription) {
+        Value endpoint = subscription.property("Endpoint");
+        return attempt(() -> subscription.exact().optionalText(endpoint).endsWith(".fifo"))
+                .orElse(false);
     }
 
-    void declareSubscriptions() {
-        properties.forEach(Resource.SUBSCRIPTION, this::subscription);
+    private List<Part> subscribe(Resource owner, Key topic, Value settings, @Nullable Value endpoint) {
+        String protocol = Value.text(settings.at("Protocol")).toLowerCase(Locale.ROOT);
+        Supplier<List<Part>> step = () -> subscribe(owner, topic, settings, protocol, endpoint);
+        // A test has no use for the real mailbox or web server
+        boolean isEmulated = protocol.equals("sqs") || protocol.equals("lambda");
+        return (isEmulated ? findings.report(step) : findings.reportOrSkip("a subscription", step)).orElse(List.of());
     }
 
-    private void topic(Resource topic) {
-        Declaration declaration = declare(topic, Kind.TOPIC, TOPIC_PROPERTIES, draft.topics);
-        for (Value item : template.exact.items(template.property(topic, "Subscription"))) {
-            findings.report(() -> Stream.ofNullable(template.exact.evaluate(item))
-                    .forEach(inline -> {
-                        Map<String, Object> keys =
-                                properties.copy(inline, "an inline subscription", List.of("Protocol", "Endpoint"));
-                        subscribe(declaration, inline.location(), keys, inline.at("Endpoint"));
-                    }));
-        }
-    }
-
-    private Declaration declare(Resource resource, Kind kind, List<String> valid, Map<String, Declaration> all) {
-        Declaration declaration = new Declaration(resource.location(), properties.copy(resource, valid));
-        declaration.keys().put("tags", properties.tags(resource));
-        String name = template.name(resource);
-        Declaration first = all.putIfAbsent(name, declaration);
-        if (first != null) {
-            findings.error(resource.location(), "the name " + name + " is already used at " + first.location());
-        }
-        draft.queuesAndTopics.add(new TemplateResource(kind, template.stack, resource.id(), name));
-        return declaration;
-    }
-
-    private void subscription(Resource subscription) {
-        Value endpoint = template.property(subscription, "Endpoint");
-        Value topicArn = properties.required(subscription, "TopicArn");
-        otherStacks.nameImport(topicArn, "sns", false);
-        otherStacks.deadLetterQueue(template.property(subscription, "RedrivePolicy"), isFifo(endpoint));
-        Map<String, Object> keys = properties.copy(subscription, SUBSCRIPTION_PROPERTIES);
-        subscribe(otherStacks.topic(topicArn), subscription.location(), keys, endpoint);
-    }
-
-    private boolean isFifo(@Nullable Value endpoint) {
-        return attempt(() -> template.exact.optionalText(endpoint)).isEmpty()
-                && template.exact.optionalText(endpoint).endsWith(".fifo");
-    }
-
-    private void subscribe(Declaration topic, Location location, Map<String, Object> keys, @Nullable Value endpoint) {
-        String protocol = Value.text((Value) keys.get("Protocol"));
-        boolean isEmulated = protocol.equalsIgnoreCase("sqs") || protocol.equalsIgnoreCase("lambda");
-        Resolver resolver = protocol.equalsIgnoreCase("firehose") ? template.withStandIns : template.exact;
-        if (!isEmulated && !findings.reportOrSkip("a subscription", () -> resolver.resolve(endpoint))) {
-            return; // a test has no use for the real mailbox or web server
-        }
-        if (protocol.equalsIgnoreCase("sqs") && endpoint != null) {
-            otherStacks.queue(endpoint, false);
-            if (template.exact.optionalText(endpoint).startsWith("https://")) {
+    private List<Part> subscribe(Resource owner, Key topic, Value settings, String protocol, @Nullable Value endpoint) {
+        List<Part> parts = new ArrayList<>();
+        if (protocol.equals("sqs") && endpoint != null) {
+            parts.addAll(otherStacks.localQueue(owner, endpoint, false));
+            if (owner.exact().optionalText(endpoint).startsWith("https://")) {
                 throw invalid(
                         endpoint.location(),
                         "this must be a queue's ARN, not its URL, which Ref returns. Use !GetAtt <queue>.Arn");
             }
         }
+        Location location = settings.location();
+        Map<String, Value> keys = Value.members(settings);
+        Resolver resolver = owner.resolver(protocol.equals("firehose") ? Mode.STAND_INS : Mode.EXACT);
         Value address = resolver.resolve(endpoint);
         if (address != null) {
-            boolean isStandIn = attempt(() -> template.exact.resolve(endpoint)).isPresent();
+            boolean isStandIn = attempt(() -> owner.exact().resolve(endpoint)).isEmpty();
             if (isStandIn && !Value.text(address).contains(":deliverystream/")) {
                 findings.warn(location, "skipping a subscription because its delivery stream's ARN is unknown");
-                return; // as for a nested stack's or a custom resource's output
+                return List.of(); // as for a nested stack's or a custom resource's output
             }
             keys.put("Endpoint", address);
-            if (protocol.equalsIgnoreCase("lambda")) {
-                functions.subscribe(address);
+            if (protocol.equals("lambda")) {
+                functions.consumer(Functions.keyOf(owner, address)).ifPresent(parts::add);
             }
         }
-        topic.children().add(Value.of(location, keys));
+        parts.add(new Part.Subscription(topic, owner, Value.of(location, keys)));
+        return parts;
     }
 }

@@ -20,14 +20,13 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates intrinsic functions. Null stands for {@code AWS::NoValue} and for an absent value. All methods throw
  * {@link TemplateException}.
  */
-record Resolver(Template template, Mode mode) {
+record Resolver(Template template, Deployment deployment, Exports exports, Mode mode) {
 
     /** What to do about a value that only a deployment knows, unless the user has supplied it. */
     enum Mode {
@@ -59,7 +58,10 @@ record Resolver(Template template, Mode mode) {
         if (top instanceof Items list) {
             List<Value> items = new ArrayList<>();
             for (Value item : list.values()) {
-                Stream.ofNullable(resolve(item)).forEach(items::add);
+                Value resolved = resolve(item);
+                if (resolved != null) {
+                    items.add(resolved);
+                }
             }
             return new Items(top.location(), items);
         }
@@ -158,7 +160,7 @@ record Resolver(Template template, Mode mode) {
 
     /** A supplied value wins over an export. */
     private String importValue(String name, Location at) {
-        String exported = template.supplied(name) == null ? template.application.exports.valueOf(name, mode, at) : null;
+        String exported = template.supplied(name) == null ? exports.valueOf(name, mode, at) : null;
         return exported != null ? exported : external(name, "the imported value " + name, at);
     }
 
@@ -256,10 +258,10 @@ record Resolver(Template template, Mode mode) {
             throw invalid(at, "Mappings has no value for " + String.join(" / ", keys));
         }
         Value value = found;
-        return (Value) template.once(
+        return template.once(
                 "the mapping " + keys,
                 at,
-                () -> Objects.requireNonNullElse(template.exact.resolve(value), Value.of(at, "")));
+                () -> Objects.requireNonNullElse(template.resolver(Mode.EXACT).resolve(value), Value.of(at, "")));
     }
 
     private Value sub(Value argument, Location at) {
@@ -293,22 +295,22 @@ record Resolver(Template template, Mode mode) {
     }
 
     private @Nullable Value ref(String name, Location at) {
-        Value parameter = template.parameters.get(name);
+        Value parameter = template.parameter(name);
         if (parameter != null) {
             return parameter(name, parameter, at);
         }
         return switch (name) {
             case "AWS::NoValue" -> null;
             case "AWS::NotificationARNs" -> new Items(at, List.of());
-            case "AWS::AccountId" -> Value.of(at, template.account);
-            case "AWS::Region" -> Value.of(at, template.region);
-            case "AWS::Partition" -> Value.of(at, template.partition);
-            case "AWS::URLSuffix" -> Value.of(at, Template.urlSuffix(template.region));
+            case "AWS::AccountId" -> Value.of(at, deployment.account());
+            case "AWS::Region" -> Value.of(at, deployment.region());
+            case "AWS::Partition" -> Value.of(at, deployment.partition());
+            case "AWS::URLSuffix" -> Value.of(at, deployment.urlSuffix());
             case "AWS::StackName" -> Value.of(at, stackName());
             case "AWS::StackId" ->
                 Value.of(
                         at,
-                        template.arn(
+                        deployment.arn(
                                 "cloudformation", "stack/" + stackName() + "/00000000-0000-0000-0000-000000000000"));
             default -> Value.of(at, attribute(name, at));
         };
@@ -316,7 +318,7 @@ record Resolver(Template template, Mode mode) {
 
     private String stackName() {
         return Objects.requireNonNullElse(
-                template.supplied("AWS::StackName"), template.stack.isEmpty() ? "stack" : template.stack);
+                template.supplied("AWS::StackName"), template.stack().isEmpty() ? "stack" : template.stack());
     }
 
     private Value parameter(String name, Value parameter, Location at) {
@@ -358,29 +360,27 @@ record Resolver(Template template, Mode mode) {
     private String attribute(String path, Location at) {
         String[] parts = path.split("\\.", 2);
         String attribute = parts.length == 1 ? "Ref" : parts[1];
-        Resource resource = template.resources.get(parts[0]);
+        Resource resource = template.resource(parts[0]);
         if (resource == null && !template.mayGenerate(parts[0])) {
             throw invalid(at, "the template has no parameter or resource named " + parts[0]);
         }
         if (resource != null && resource.type().matches("AWS::Lambda::(Alias|Version)")) {
-            return (String) template.once("the function of " + resource.id(), at, () -> functionArn(resource));
+            return template.once("the function of " + resource.id(), at, () -> functionArn(resource));
         }
         if (resource == null || !resource.hasName()) {
             return standIn(path, resource, attribute, at);
         }
-        if (!template.exists(resource)) {
+        if (!resource.exists()) {
             throw invalid(at, resource.id() + " does not exist, because its condition is false");
         }
-        String name = template.name(resource);
+        String name = resource.name();
         return switch ((resource.isFunction() ? Resource.FUNCTION : resource.type()) + "." + attribute) {
-            case Resource.QUEUE + ".Ref", Resource.QUEUE + ".QueueUrl" ->
-                "https://sqs.%s.%s/%s/%s"
-                        .formatted(template.region, Template.urlSuffix(template.region), template.account, name);
-            case Resource.QUEUE + ".Arn" -> template.arn("sqs", name).toString();
+            case Resource.QUEUE + ".Ref", Resource.QUEUE + ".QueueUrl" -> deployment.queueUrlPrefix() + "/" + name;
+            case Resource.QUEUE + ".Arn" -> deployment.arn("sqs", name).toString();
             case Resource.TOPIC + ".Ref", Resource.TOPIC + ".TopicArn" ->
-                template.arn("sns", name).toString();
+                deployment.arn("sns", name).toString();
             case Resource.FUNCTION + ".Arn", Resource.FUNCTION + ".Alias", Resource.FUNCTION + ".Version" ->
-                template.arn("lambda", "function:" + name).toString();
+                deployment.arn("lambda", "function:" + name).toString();
             case Resource.QUEUE + ".QueueName", Resource.TOPIC + ".TopicName", Resource.FUNCTION + ".Ref" -> name;
             default -> throw invalid(at, resource.type() + " has no attribute " + attribute);
         };
@@ -388,10 +388,10 @@ record Resolver(Template template, Mode mode) {
 
     /** A function has only one version here, so its aliases and versions have its own ARN. */
     private String functionArn(Resource version) {
-        String function = template.exact.optionalText(template.property(version, "FunctionName"));
+        String function = version.exact().optionalText(version.property("FunctionName"));
         return function.startsWith("arn:")
                 ? function
-                : template.arn("lambda", "function:" + function).toString();
+                : deployment.arn("lambda", "function:" + function).toString();
     }
 
     private String standIn(String path, @Nullable Resource resource, String attribute, Location at) {
@@ -409,22 +409,23 @@ record Resolver(Template template, Mode mode) {
         String[] words = (type.replace("KinesisFirehose", "Firehose") + "::resource::resource")
                 .toLowerCase(Locale.ROOT)
                 .split("::", -1);
-        String region = words[1].equals("iam") ? "" : template.region;
+        String region = words[1].equals("iam") ? "" : deployment.region();
         return words[1].equals("s3")
-                ? "arn:" + template.partition + ":s3:::" + id.toLowerCase(Locale.ROOT)
-                : new Arn(template.partition, words[1], region, template.account, words[2] + "/" + id).toString();
+                ? "arn:" + deployment.partition() + ":s3:::" + id.toLowerCase(Locale.ROOT)
+                : new Arn(deployment.partition(), words[1], region, deployment.account(), words[2] + "/" + id)
+                        .toString();
     }
 
     /** The name that a resource gives itself, as a table does in {@code TableName}, or else its logical ID. */
     private String declaredName(Resource resource, Location at) {
         String kind = resource.type().substring(resource.type().lastIndexOf(':') + 1);
-        Value written = template.property(resource, kind.replace("SimpleTable", "Table") + "Name");
+        Value written = resource.property(kind.replace("SimpleTable", "Table") + "Name");
         try {
-            String name = (String)
-                    template.once("the name of " + resource.id(), at, () -> template.exact.optionalText(written));
-            return name.isEmpty() ? template.uniqueId(resource.id()) : name;
+            String name = template.once(
+                    "the name of " + resource.id(), at, () -> resource.exact().optionalText(written));
+            return name.isEmpty() ? resource.uniqueId() : name;
         } catch (TemplateException notNeeded) {
-            return template.uniqueId(resource.id());
+            return resource.uniqueId();
         }
     }
 

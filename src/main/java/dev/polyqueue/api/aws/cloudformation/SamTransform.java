@@ -29,9 +29,9 @@ final class SamTransform {
     static List<Resource> expand(Resource resource) {
         SamTransform transform = new SamTransform(resource);
         if (resource.type().equals(Resource.SAM_FUNCTION)) {
-            Value.members(resource.body().at("Properties", "Events")).forEach(transform::event);
+            Value.members(resource.at("Properties", "Events")).forEach(transform::event);
         } else if (resource.type().equals(Resource.TOPIC)) {
-            Value.members(resource.body().at("Connectors")).forEach(transform::embeddedConnector);
+            Value.members(resource.at("Connectors")).forEach(transform::embeddedConnector);
         }
         return transform.derived;
     }
@@ -103,10 +103,10 @@ final class SamTransform {
 
     private void add(String id, String type, Value origin, Map<String, Object> properties) {
         Map<String, Object> body = new LinkedHashMap<>(Map.of("Properties", properties));
-        Value condition = parent.body().at("Condition");
+        Value condition = parent.at("Condition");
         if (condition != null) {
             body.put("Condition", condition);
         }
-        derived.add(new Resource(id, type, origin.location(), Value.of(origin.location(), body)));
+        derived.add(new Resource(parent.template(), id, type, origin.location(), Value.of(origin.location(), body)));
     }
 }

@@ -1,7 +1,9 @@
 package dev.polyqueue.api.aws.cloudformation;
 
+import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
 import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
+import dev.polyqueue.provisioning.TemplateResource.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,7 @@ import java.util.regex.Pattern;
  * Finds the resources that would send to a template's queues and topics on AWS, but are not emulated. Many services can
  * do that, so any resource counts that mentions an ARN or URL of theirs, except where it only reads or grants access.
  */
-record SourceScanner(Template template, Draft draft) {
+record SourceScanner(Template template, Set<Part.Key> created) {
 
     private static final Pattern NEVER_SENDS =
             Pattern.compile("AWS::(SQS|SNS|IAM|KMS|SSM|ECS|ApplicationAutoScaling)::.*"
@@ -26,9 +28,9 @@ record SourceScanner(Template template, Draft draft) {
 
     void warn(Findings findings) {
         List<Resource> functions = new ArrayList<>();
-        for (Resource resource : template.resources.values()) {
+        for (Resource resource : template.resources()) {
             String targets = targets(resource);
-            if (targets.isEmpty() || !template.mayExist(resource)) {
+            if (targets.isEmpty() || !resource.mayExist()) {
                 continue;
             }
             if (resource.isFunction() || resource.type().equals("AWS::Lambda::EventInvokeConfig")) {
@@ -54,7 +56,7 @@ record SourceScanner(Template template, Draft draft) {
 
     private String targets(Resource resource) {
         Set<String> targets = new TreeSet<>();
-        Value properties = resource.body().at("Properties");
+        Value properties = resource.at("Properties");
         if (properties != null && !NEVER_SENDS.matcher(resource.type()).matches()) {
             scan(properties, targets);
         }
@@ -65,7 +67,7 @@ record SourceScanner(Template template, Draft draft) {
         Value value;
         Map<String, Value> members;
         try {
-            value = template.guessing.evaluate(written);
+            value = template.resolver(Mode.GUESSES).evaluate(written);
             members = template.members(value);
         } catch (TemplateException irrelevant) {
             return; // nothing that is created depends on it
@@ -81,7 +83,7 @@ record SourceScanner(Template template, Draft draft) {
         } else {
             ADDRESS.matcher(Value.text(value)).results().forEach(address -> {
                 boolean isTopic = address.group(1) != null;
-                if (isTopic ? draft.topics.containsKey(address.group(2)) : draft.queue(address.group(2)) != null) {
+                if (created.contains(new Part.Key(isTopic ? Kind.TOPIC : Kind.QUEUE, address.group(2)))) {
                     targets.add((isTopic ? "the topic " : "the queue ") + address.group(2));
                 }
             });

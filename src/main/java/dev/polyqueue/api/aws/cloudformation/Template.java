@@ -2,7 +2,6 @@ package dev.polyqueue.api.aws.cloudformation;
 
 import static dev.polyqueue.api.aws.cloudformation.TemplateException.invalid;
 
-import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.AwsSettings;
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
 import dev.polyqueue.platform.yaml.JsonSize;
@@ -31,7 +30,7 @@ final class Template {
     private static final int MAX_ID_LENGTH = 255;
 
     /** The CDK ends each logical ID with a hash, which a shortened name keeps. */
-    private static final int HASH_LENGTH = 8;
+    static final int HASH_LENGTH = 8;
 
     /** CloudFormation's limit for a stack's name. */
     static final int MAX_STACK_LENGTH = 128;
@@ -39,27 +38,13 @@ final class Template {
     /** How much of a stack's name goes into the name of a resource. */
     private static final int MAX_PREFIX_LENGTH = 30;
 
-    final Application application;
-
-    /** The stack's name; empty for a single template whose stack is unknown. */
-    final String stack;
-
-    /** Where the stack is deployed. Unless that is known, it is the test's account and region. */
-    final String account;
-
-    final String region;
-    final String partition;
-    final Map<String, Resource> resources = new LinkedHashMap<>();
-    final Map<String, Value> parameters;
-
-    /** Resolves the values that must be right. */
-    final Resolver exact = new Resolver(this, Mode.EXACT);
-
-    final Resolver withStandIns = new Resolver(this, Mode.STAND_INS);
-    final Resolver guessing = new Resolver(this, Mode.GUESSES);
-
-    /** The logical IDs of the resources that have left something in the queue file. */
-    final Set<String> usedIds = new HashSet<>();
+    private final Application application;
+    private final Budget budget;
+    private final Exports exports;
+    private final String stack;
+    private final Deployment deployment;
+    private final Map<String, Resource> resources = new LinkedHashMap<>();
+    private final Map<String, Value> parameters;
 
     /** The keys of the supplied values that were asked for. */
     private final Set<String> usedKeys = new HashSet<>();
@@ -71,27 +56,26 @@ final class Template {
     private final Set<Object> resolving = new HashSet<>();
 
     /**
-     * @param synthesized what the CDK says about the stack
+     * @param synthesized where the CDK deploys the stack, or else the test's account and region
      * @param supplied values for parameters, and for whatever else only a deployment knows
      */
     Template(
             Application application,
+            Budget budget,
+            Exports exports,
             Value document,
             String stack,
-            CdkManifest.@Nullable Stack synthesized,
+            Deployment synthesized,
             Map<String, String> supplied) {
         this.application = application;
+        this.budget = budget;
+        this.exports = exports;
         this.document = document;
         this.stack = stack;
         this.supplied = supplied;
-        Translation translation = application.translation;
-        String ownAccount = Objects.toString(synthesized == null ? null : synthesized.account(), translation.account);
-        String ownRegion = Objects.toString(synthesized == null ? null : synthesized.region(), translation.region);
-        this.account = supplied("AWS::AccountId", ownAccount, AwsSettings::isAccount, "12 digits");
-        this.region = supplied("AWS::Region", ownRegion, AwsSettings::isRegion, "a region such as eu-west-1");
-        this.partition = Arn.partitionOf(region);
-        translation.addDeployment(ownAccount, ownRegion); // the CDK has written these out, whatever a test supplies
-        translation.addDeployment(account, region);
+        this.deployment = new Deployment(
+                supplied("AWS::AccountId", synthesized.account(), AwsSettings::isAccount, "12 digits"),
+                supplied("AWS::Region", synthesized.region(), AwsSettings::isRegion, "a region such as eu-west-1"));
         this.parameters = Value.members(document.at("Parameters"));
         this.conditions = Value.members(document.at("Conditions"));
         if (!(document.at("Resources") instanceof Value.Entries all)) {
@@ -101,8 +85,8 @@ final class Template {
             String type = entry.key().startsWith("Fn::")
                     ? Resource.MACRO
                     : Value.text(entry.value().at("Type"));
-            Resource resource =
-                    new Resource(entry.key(), type.isEmpty() ? Resource.MACRO : type, entry.location(), entry.value());
+            Resource resource = new Resource(
+                    this, entry.key(), type.isEmpty() ? Resource.MACRO : type, entry.location(), entry.value());
             add(resource);
             SamTransform.expand(resource).forEach(this::add);
         }
@@ -114,6 +98,33 @@ final class Template {
                     resource.location(), "a logical ID or type must have at most " + MAX_ID_LENGTH + " characters");
         }
         resources.put(resource.id(), resource);
+    }
+
+    /** The stack's name; empty for a single template whose stack is unknown. */
+    String stack() {
+        return stack;
+    }
+
+    Deployment deployment() {
+        return deployment;
+    }
+
+    Resolver resolver(Mode mode) {
+        return new Resolver(this, deployment, exports, mode);
+    }
+
+    List<Resource> resources() {
+        return List.copyOf(resources.values());
+    }
+
+    @Nullable
+    Resource resource(String id) {
+        return resources.get(id);
+    }
+
+    @Nullable
+    Value parameter(String name) {
+        return parameters.get(name);
     }
 
     @Nullable
@@ -162,57 +173,13 @@ final class Template {
 
     /** A key with the stack's name in front if it is a parameter that another template has too. */
     String ownKey(String key) {
-        boolean isShared = parameters.containsKey(key)
-                && application.templates.stream().anyMatch(other -> other != this && other.parameters.containsKey(key));
-        return isShared ? stack + "." + key : key;
+        return parameters.containsKey(key) && application.isSharedParameter(key) ? stack + "." + key : key;
     }
 
     /** The keys under which a supplied value means something to this template. */
     Stream<String> knownKeys() {
         return Stream.concat(parameters.keySet().stream(), usedKeys.stream())
                 .flatMap(key -> Stream.of(key, stack + "." + key));
-    }
-
-    static String urlSuffix(String region) {
-        return Arn.partitionOf(region).equals("aws-cn") ? "amazonaws.com.cn" : "amazonaws.com";
-    }
-
-    /** A property that is not resolved yet; null if it is absent. */
-    @Nullable
-    Value property(Resource resource, String name) {
-        Value properties = exact.evaluate(resource.body().at("Properties"));
-        Value value = properties == null ? null : properties.at(name);
-        return Value.isNothing(value) ? null : value;
-    }
-
-    /** What SAM's {@code Globals} set for a function's property; null if they do not apply. */
-    @Nullable
-    Value global(Resource function, String name) {
-        Value ignored = function.body().at("IgnoreGlobals");
-        boolean isIgnored = ignored instanceof Value.Items names
-                ? names.values().stream().map(Value::text).anyMatch(name::equals)
-                : ignored != null;
-        return function.type().equals(Resource.SAM_FUNCTION) && !isIgnored ? at("Globals", "Function", name) : null;
-    }
-
-    /** Whether a resource has no condition, or a true one. */
-    boolean exists(Resource resource) {
-        Value condition = resource.body().at("Condition");
-        return condition == null || condition(Value.text(condition), condition.location());
-    }
-
-    /** Like {@link #exists}, but true if the condition cannot be resolved. */
-    boolean mayExist(Resource resource) {
-        try {
-            return exists(resource);
-        } catch (TemplateException unknown) {
-            return true;
-        }
-    }
-
-    /** Like {@link #exists}, but false if the condition cannot be resolved. */
-    boolean mustExist(Resource resource) {
-        return Findings.attempt(() -> exists(resource)).isEmpty() && exists(resource);
     }
 
     /** @param usedAt where an unknown name is reported */
@@ -224,29 +191,7 @@ final class Template {
         if (definition == null) {
             throw invalid(usedAt, "the template has no condition named " + name);
         }
-        return (Boolean) once("the condition " + name, usedAt, () -> exact.test(definition));
-    }
-
-    /** The physical name of a queue, topic or function. Without one, it is named after its logical ID. */
-    String name(Resource resource) {
-        return (String) once("the name of " + resource.id(), resource.location(), () -> switch (resource.type()) {
-            case Resource.QUEUE -> name(resource, "QueueName", "FifoQueue", 80);
-            case Resource.TOPIC -> name(resource, "TopicName", "FifoTopic", 256);
-            default -> name(resource, "FunctionName", "", 64);
-        });
-    }
-
-    private String name(Resource resource, String property, String fifoProperty, int maxLength) {
-        String name = exact.optionalText(property(resource, property));
-        if (!name.isEmpty()) {
-            return name;
-        }
-        String suffix = Boolean.parseBoolean(exact.optionalText(property(resource, fifoProperty))) ? ".fifo" : "";
-        String id = uniqueId(resource.id());
-        int room = maxLength - suffix.length();
-        return id.length() <= room
-                ? id + suffix
-                : id.substring(0, room - HASH_LENGTH) + id.substring(id.length() - HASH_LENGTH) + suffix;
+        return once("the condition " + name, usedAt, () -> resolver(Mode.EXACT).test(definition));
     }
 
     /** A logical ID, with the stack's name in front if another template has the same ID. */
@@ -262,13 +207,14 @@ final class Template {
     }
 
     /** Remembers a result, and detects one that depends on itself. */
-    Object once(String what, Location location, Supplier<Object> resolve) {
+    <T> T once(String what, Location location, Supplier<T> resolve) {
         return once(what, what, location, resolve);
     }
 
     /** Like {@link #once(String, Location, Supplier)}, for something that has a result for each key. */
-    Object once(Object key, String what, Location location, Supplier<Object> resolve) {
-        Object result = resolved.get(key);
+    <T> T once(Object key, String what, Location location, Supplier<T> resolve) {
+        @SuppressWarnings("unchecked") // a key always has the same type of result
+        T result = (T) resolved.get(key);
         if (result != null) {
             return result;
         }
@@ -276,7 +222,7 @@ final class Template {
             throw invalid(location, what + " depends on itself");
         }
         try {
-            result = application.budget.follow(what, location, resolve);
+            result = budget.follow(what, location, resolve);
             resolved.put(key, result);
             return result;
         } finally {
@@ -286,7 +232,7 @@ final class Template {
 
     /** Charges for a step and for the characters that it is about to produce. */
     void spend(Location location, long characters) {
-        application.budget.spend(location, characters);
+        budget.spend(location, characters);
     }
 
     /** Charges for a step and for a text, which may end up in a JSON document. */
@@ -312,10 +258,6 @@ final class Template {
         }
         spend(location, part);
         text.append(part);
-    }
-
-    Arn arn(String service, String resource) {
-        return new Arn(partition, service, region, account, resource);
     }
 
     List<Resource> ofType(String... types) {

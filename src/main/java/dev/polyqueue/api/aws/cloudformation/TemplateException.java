@@ -2,6 +2,10 @@ package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Problems;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Signals a value in a template that cannot be resolved. */
 final class TemplateException extends RuntimeException {
@@ -15,11 +19,9 @@ final class TemplateException extends RuntimeException {
         TOO_LARGE
     }
 
-    final Reason reason;
-    final transient Location location;
-
-    /** The key under which the user can supply the value; empty if none would help. */
-    final String key;
+    private final Reason reason;
+    private final transient Location location;
+    private final String key;
 
     /** @param text what is wrong and how to fix it, without a full stop */
     TemplateException(Reason reason, Location location, String text) {
@@ -39,6 +41,36 @@ final class TemplateException extends RuntimeException {
 
     static TemplateException tooLarge(Location location) {
         return new TemplateException(Reason.TOO_LARGE, location, "the template expands to too much data");
+    }
+
+    /** Returns a step's result; empty if it has none or fails. A failure that ends the conversion is thrown. */
+    static <T> Optional<T> attempt(Supplier<@Nullable T> step, Consumer<TemplateException> onFailure) {
+        try {
+            return Optional.ofNullable(step.get());
+        } catch (TemplateException e) {
+            if (e.reason == Reason.TOO_LARGE) {
+                throw e;
+            }
+            onFailure.accept(e);
+            return Optional.empty();
+        }
+    }
+
+    static <T> Optional<T> attempt(Supplier<@Nullable T> step) {
+        return attempt(step, ignored -> {});
+    }
+
+    boolean isMissingValue() {
+        return reason == Reason.MISSING;
+    }
+
+    Location location() {
+        return location;
+    }
+
+    /** The key under which the user can supply the value; empty if none would help. */
+    String key() {
+        return key;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.platform.yaml.Value;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -24,8 +25,8 @@ final class Translation {
     /** A whole value, also in a policy that is written as one text. */
     private static final Pattern WORD = Pattern.compile("(?<![^\"])[\\w-]{1,63}+(?![^\"])");
 
-    final String account;
-    final String region;
+    private final String account;
+    private final String region;
     private final String defaultAccount;
 
     /** The regions that are deployed to, by account. */
@@ -34,24 +35,27 @@ final class Translation {
     private final Set<String> regions = new HashSet<>();
 
     /** @param defaultAccount the account whose ARNs any queue file moves to the test's account */
-    Translation(String account, String region, String defaultAccount) {
-        this.account = account;
-        this.region = region;
+    Translation(Deployment test, String defaultAccount, List<Deployment> stacks) {
+        this.account = test.account();
+        this.region = test.region();
         this.defaultAccount = defaultAccount;
-    }
-
-    void addDeployment(String deployedAccount, String deployedRegion) {
-        if (!deployedAccount.equals(account) || !deployedRegion.equals(region)) {
-            deployments
-                    .computeIfAbsent(deployedAccount, first -> new HashSet<>())
-                    .add(deployedRegion);
-            regions.add(deployedRegion);
+        for (Deployment stack : stacks) {
+            if (!stack.equals(test)) {
+                deployments
+                        .computeIfAbsent(stack.account(), first -> new HashSet<>())
+                        .add(stack.region());
+                regions.add(stack.region());
+            }
         }
     }
 
     /** An ARN in the test's account and region. */
     String arn(String service, String resource) {
-        return new Arn(Arn.partitionOf(region), service, region, account, resource).toString();
+        return new Deployment(account, region).arn(service, resource).toString();
+    }
+
+    boolean isLocal(Arn translated) {
+        return isLocalAccount(translated.account()) && region.equals(translated.region());
     }
 
     boolean isLocalAccount(String translated) {
@@ -66,8 +70,7 @@ final class Translation {
                 return url.group();
             }
             String written = Objects.toString(url.group(1), Objects.toString(url.group(2), "us-east-1"));
-            String moved = deployed.contains(written) ? region : written;
-            return "https://sqs." + moved + "." + Template.urlSuffix(moved) + "/" + account;
+            return new Deployment(account, deployed.contains(written) ? region : written).queueUrlPrefix();
         });
     }
 

@@ -1,76 +1,93 @@
 package dev.polyqueue.api.aws.cloudformation;
 
-import static dev.polyqueue.api.aws.cloudformation.Findings.attempt;
+import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 
+import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Unresolved;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A function's environment variables. A missing value is no error, because a test may not need that variable. */
 final class Variables {
 
-    final Map<String, String> resolved = new TreeMap<>();
-    final Map<String, Unresolved> unresolved = new TreeMap<>();
-
+    private final Map<String, String> resolved = new TreeMap<>();
+    private final Map<String, Unresolved> unresolved = new TreeMap<>();
     private final Template template;
     private final Resolver resolver;
 
-    Variables(Template template) {
-        this.template = template;
-        this.resolver = template.withStandIns;
+    Variables(Resource function, UnaryOperator<String> translate) {
+        this.template = function.template();
+        this.resolver = function.resolver(Mode.STAND_INS);
+        read(function.global("Environment"));
+        attempt(() -> function.property("Environment"), failure -> putUnresolved(TemplateResource.UNNAMED, failure))
+                .ifPresent(this::read);
+        resolved.replaceAll((name, text) -> translate.apply(text));
+    }
+
+    Map<String, String> resolved() {
+        return Collections.unmodifiableMap(resolved);
+    }
+
+    Map<String, Unresolved> unresolved() {
+        return Collections.unmodifiableMap(unresolved);
     }
 
     /** Reads an {@code Environment} property. Its variables replace those that were read before. */
-    void read(Supplier<@Nullable Value> environment) {
-        List<String> names = new ArrayList<>();
-        attempt(() -> {
-                    Value written = environment.get();
-                    collectNames(written, names);
-                    Stream.ofNullable(resolver.evaluate(written))
-                            .forEach(each -> template.members(resolver.evaluate(each.at("Variables")))
-                                    .forEach(this::put));
-                })
-                .ifPresent(failure -> (names.isEmpty() ? List.of(TemplateResource.UNNAMED) : names)
-                        .forEach(name -> putUnresolved(name, failure)));
+    private void read(@Nullable Value environment) {
+        List<String> names = namesIn(environment);
+        List<String> affected = names.isEmpty() ? List.of(TemplateResource.UNNAMED) : names;
+        attempt(() -> variablesIn(environment), failure -> affected.forEach(name -> putUnresolved(name, failure)))
+                .ifPresent(variables -> variables.forEach(this::put));
+    }
+
+    private Map<String, Value> variablesIn(@Nullable Value written) {
+        Value environment = resolver.evaluate(written);
+        return environment == null ? Map.of() : template.members(resolver.evaluate(environment.at("Variables")));
     }
 
     /** Looks into both branches of a condition, because a handler must not get either's variables from the shell. */
-    private void collectNames(@Nullable Value written, List<String> names) {
+    private List<String> namesIn(@Nullable Value written) {
         if (written == null) {
-            return;
+            return List.of();
         }
         template.spend(written.location(), 0);
         String function = Resolver.functionOf(written);
-        if (function == null && written.at("Variables") != null) {
-            collectNames(written.at("Variables"), names);
-        } else if (function == null) {
-            names.addAll(template.members(written).keySet());
-        } else if (function.equals("Fn::If") && Resolver.argumentOf(written) instanceof Value.Items arguments) {
-            arguments.values().forEach(branch -> collectNames(branch, names));
+        if (function == null) {
+            Value variables = written.at("Variables");
+            return variables != null
+                    ? namesIn(variables)
+                    : List.copyOf(template.members(written).keySet());
         }
+        return function.equals("Fn::If") && Resolver.argumentOf(written) instanceof Value.Items arguments
+                ? arguments.values().stream()
+                        .flatMap(branch -> namesIn(branch).stream())
+                        .toList()
+                : List.of();
     }
 
     private void put(String name, Value written) {
         resolved.remove(name);
         unresolved.remove(name);
-        attempt(() -> Stream.ofNullable(resolver.evaluate(written))
-                        .map(resolver::text)
-                        .forEach(text -> resolved.put(name, template.application.translation.ofAddresses(text))))
-                .ifPresent(failure -> putUnresolved(name, failure));
+        attempt(() -> text(written), failure -> putUnresolved(name, failure))
+                .ifPresent(text -> resolved.put(name, text));
+    }
+
+    private @Nullable String text(Value written) {
+        Value value = resolver.evaluate(written);
+        return value == null ? null : resolver.text(value);
     }
 
     /** The reason is kept with the account, so it is charged for. */
     private void putUnresolved(String name, TemplateException failure) {
-        String reason = failure.location + ": " + failure.getMessage();
-        template.spend(failure.location, reason);
+        String reason = failure.location() + ": " + failure.getMessage();
+        template.spend(failure.location(), reason);
         resolved.remove(name);
-        unresolved.put(name, new Unresolved(failure.key, reason));
+        unresolved.put(name, new Unresolved(failure.key(), reason));
     }
 }
