@@ -12,7 +12,6 @@ import java.util.stream.Stream;
  * @param environment a function's variables. Queue URLs have the form that they have on AWS
  * @param unresolved the variables without a value. The key {@link #UNNAMED} stands for any whose names are unknown too
  * @param timeoutSeconds a function's {@code Timeout}; 0 for a queue or topic
- * @param skippedTrigger why one of a function's triggers was not created; empty if all were
  */
 public record TemplateResource(
         Kind kind,
@@ -21,8 +20,7 @@ public record TemplateResource(
         String name,
         Map<String, String> environment,
         Map<String, Unresolved> unresolved,
-        int timeoutSeconds,
-        String skippedTrigger) {
+        int timeoutSeconds) {
 
     public static final String UNNAMED = "";
 
@@ -40,7 +38,7 @@ public record TemplateResource(
 
     /** A queue or topic. */
     public TemplateResource(Kind kind, String stack, String logicalId, String name) {
-        this(kind, stack, logicalId, name, Map.of(), Map.of(), 0, "");
+        this(kind, stack, logicalId, name, Map.of(), Map.of(), 0);
     }
 
     /** The logical ID without the hash that the CDK appends. */

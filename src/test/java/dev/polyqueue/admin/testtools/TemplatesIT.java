@@ -383,19 +383,84 @@ class TemplatesIT {
         assertThat(ok(tools.get("warnings")).at("/warnings")).isEmpty();
     }
 
-    @Test
-    void aFunctionWhoseTriggerWasSkippedSaysWhyAndNothingElse() {
-        ok(declare("""
+    @ParameterizedTest
+    @CsvSource({
+        "us-east-1, 111122223333, q,      q-111122223333-us-east-1",
+        "eu-west-1, 444455556666, q,      q-444455556666-eu-west-1",
+        "us-east-1, 444455556666, q.fifo, q-444455556666-us-east-1.fifo",
+        "us-east-1, 777788889999, q,      q-777788889999-us-east-1-2"
+    })
+    void anotherAccountsQueueGetsItsOwnStandIn(String region, String owner, String name, String standIn) {
+        JsonNode account = ok(declare("""
                 Resources:
+                  Own: {Type: AWS::SQS::Queue, Properties: {QueueName: q, VisibilityTimeout: 90}}
+                  Similar: {Type: AWS::SQS::Queue, Properties: {QueueName: q-777788889999-us-east-1}}
+                  Other:
+                    Type: AWS::Serverless::Function
+                    Properties: {Events: {E: {Type: SQS, Properties: {Queue: 'arn:aws:sqs:us-east-1:444455556666:q'}}}}
                   F:
                     Type: AWS::Serverless::Function
-                    Properties: {Events: {E: {Type: SQS, Properties: {Queue: 'arn:aws:sqs:us-east-1:111122223333:q'}}}}
-                """, Map.of()));
+                    Properties:
+                      Timeout: 90
+                      Environment: {Variables: {SOURCE: 'https://sqs.%1$s.amazonaws.com/%2$s/%3$s'}}
+                      Events: {E: {Type: SQS, Properties: {Queue: 'arn:aws:sqs:%1$s:%2$s:%3$s'}}}
+                """.formatted(region, owner, name), Map.of()));
+        assertThat(account.at("/warnings").toString())
+                .contains(
+                        owner + ":" + name + " is in another account, so " + standIn + " stands in", "AWS::AccountId");
+        attach("F");
+        List<String> others = List.of("q", "q-444455556666-us-east-1", "q-777788889999-us-east-1");
+        others.forEach(queue -> tools.send(queue, "not for F"));
+
+        String id = name.endsWith(".fifo") ? "1" : null;
+        tools.sqs.sendMessage(message -> message.queueUrl(urlOf(standIn))
+                .messageBody("for F")
+                .messageGroupId(id)
+                .messageDeduplicationId(id));
+
+        expect("queue=" + standIn + "&type=deleted&exactly=1");
+        assertThat(handler.bodies()).containsExactly("for F");
+        assertThat(others).allSatisfy(queue -> assertThat(tools.receive(queue)).hasSize(1));
+        assertThat(ok(tools.get("functions/F/environment"))
+                        .at("/variables/SOURCE")
+                        .asString())
+                .isEqualTo(urlOf(standIn));
+    }
+
+    @Test
+    void aFailedLookUpNamesTheKeyThatMakesTheTemplateRun() {
+        String template = """
+                Mappings: {Sources: {'111122223333': {eu-west-1: 'arn:aws:sqs:eu-west-1:444455556666:q'}}}
+                Resources:
+                  F: {Type: AWS::Lambda::Function}
+                  Trigger:
+                    Type: AWS::Lambda::EventSourceMapping
+                    Properties:
+                      FunctionName: !Ref F
+                      EventSourceArn: !FindInMap [Sources, !Ref 'AWS::AccountId', !Ref 'AWS::Region']
+                """;
+        assertThat(declare(template, Map.of()).toString()).contains("status=400", "Set AWS::AccountId");
+        assertThat(declare(template, Map.of("AWS::AccountId", "111122223333")).toString())
+                .contains("status=400", "Set AWS::Region");
+        assertThat(declare(template.replace("[Sources", "[Typo"), Map.of()).toString())
+                .contains("no value for Typo")
+                .doesNotContain("Set AWS::");
+
+        ok(declare(template, Map.of("AWS::AccountId", "111122223333", "AWS::Region", "eu-west-1")));
+        attach("F");
+        tools.send("q-444455556666-eu-west-1", "an order");
+
+        assertThat(handler.awaitInvocations(1).get(0).bodies()).containsExactly("an order");
+    }
+
+    @Test
+    void aFunctionWithoutATriggerSaysSoAndNothingElse() {
+        ok(declare("Resources: {F: {Type: AWS::Serverless::Function}}", Map.of()));
 
         Reply refused = tools.post("queues/F/triggers", "{\"endpoint\":\"" + handler.url() + "\"}");
 
         assertThat(refused.toString())
-                .contains("status=409", "was skipped", "111122223333:q is in another account", "AWS::AccountId")
+                .contains("status=409", "connects no queue or topic")
                 .doesNotContain("No client");
     }
 

@@ -75,12 +75,8 @@ final class FunctionFinder {
             return function;
         }
         if (declared.isPresent()) {
-            String skipped = declared.get().skippedTrigger();
             throw CheckFailedException.inTemplate(
-                    "NoTrigger",
-                    skipped.isEmpty()
-                            ? "The template connects no queue or topic to the function " + name + "."
-                            : "The trigger of the function " + name + " was skipped, because " + skipped + ".");
+                    "NoTrigger", "The template connects no queue or topic to the function " + name + ".");
         }
         if (FailureTexts.closest(name, ids.all(Kind.FUNCTION)).isPresent()) {
             throw unknownFunction(accounts, name, ids);

@@ -1,7 +1,6 @@
 package dev.polyqueue.api.aws.cloudformation;
 
 import dev.polyqueue.api.aws.cloudformation.Part.Key;
-import dev.polyqueue.api.aws.cloudformation.Part.SkippedTrigger;
 import dev.polyqueue.platform.http.ErrorMessages;
 import dev.polyqueue.platform.yaml.Location;
 import dev.polyqueue.platform.yaml.Value;
@@ -13,7 +12,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -35,16 +33,13 @@ record Conversion(Application application, Exports exports, Findings findings) {
         Functions functions = new Functions(application, properties, otherStacks, findings);
 
         List<Part> parts = new QueuesAndTopics(properties, otherStacks, functions, findings).read(application);
-        Set<Key> declared = Part.only(Part.Declared.class, parts).map(Part::key).collect(Collectors.toSet());
+        Set<Key> taken = parts.stream().map(Part::key).collect(Collectors.toSet());
         List<Resource> mappings = application.ofType(Resource.MAPPING);
-        parts.addAll(findings.reportEach(mappings, mapping -> functions.trigger(mapping, declared)));
-        Map<String, String> skipped = Part.only(SkippedTrigger.class, parts)
-                .collect(Collectors.toMap(each -> each.key().name(), SkippedTrigger::reason, (first, last) -> last));
-        parts.removeIf(SkippedTrigger.class::isInstance);
+        parts.addAll(findings.reportEach(mappings, mapping -> functions.trigger(mapping, taken)));
         Set<Key> created = parts.stream().map(Part::key).collect(Collectors.toSet());
         parts.addAll(findings.reportEach(templates, new Policies(created, findings)::read));
         Value queueFile = new QueueFileWriter(parts, translation, findings).write(file);
-        List<TemplateResource> resources = new ArrayList<>(functions.resources(translation::ofAddresses, skipped));
+        List<TemplateResource> resources = new ArrayList<>(functions.resources(translation.ofVariables(parts)));
         Part.only(Part.Declared.class, parts).forEach(each -> resources.add(each.toResource()));
 
         Set<Resource> loaded = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -6,9 +6,7 @@ import static dev.polyqueue.api.aws.cloudformation.TemplateException.attempt;
 import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.api.aws.cloudformation.Part.Key;
 import dev.polyqueue.api.aws.cloudformation.Part.Needed;
-import dev.polyqueue.api.aws.cloudformation.Part.SkippedTrigger;
 import dev.polyqueue.api.aws.cloudformation.Resolver.Mode;
-import dev.polyqueue.platform.yaml.Problems;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
@@ -57,21 +55,15 @@ final class Functions {
         return attempt(function::name).orElseGet(function::uniqueId);
     }
 
-    List<Part> trigger(Resource mapping, Set<Key> declared) {
+    List<Part> trigger(Resource mapping, Set<Key> taken) {
         if (!mapping.mayExist() || hasOtherSource(mapping) || !mapping.exists()) {
             return List.of();
         }
         Value source = otherStacks.withStandIn(mapping, mapping.required("EventSourceArn"), "sqs", false);
         Arn arn = otherStacks.arn(mapping, source, "sqs", "a queue");
         Key function = keyOf(mapping, mapping.required("FunctionName"));
-        if (otherStacks.isInAnotherAccount(arn, mapping.deployment(), declared)) {
-            String reason =
-                    Problems.excerpt(arn.toString()) + " is in another account. " + OtherStacks.HOW_TO_TRANSLATE;
-            findings.warn(source.location(), "skipping " + mapping.id() + " because " + reason);
-            return List.of(new SkippedTrigger(function, mapping, reason));
-        }
         warnOfAnotherRegion(mapping, source);
-        Needed queue = otherStacks.queue(mapping, arn.resource(), source.location());
+        Needed queue = otherStacks.triggerQueue(mapping, arn, source.location(), taken);
         Map<String, Object> keys = properties.copy(mapping, MAPPING_PROPERTIES);
         keys.put("queue", Value.of(source.location(), queue.key().name()));
         keys.put("Tags", properties.tags(mapping));
@@ -79,7 +71,7 @@ final class Functions {
         String timeout = Value.text(consumer.settings().at("Timeout"));
         int seconds = timeout.matches("[0-9]{1,3}") ? Integer.parseInt(timeout) : 0;
         Value entry = Value.of(mapping.location(), keys);
-        return List.of(queue, consumer, new Part.Trigger(function, mapping, entry, queue.key(), seconds));
+        return List.of(queue, consumer, new Part.Trigger(function, mapping, entry, arn, queue.key(), seconds));
     }
 
     private void warnOfAnotherRegion(Resource mapping, Value queueArn) {
@@ -123,15 +115,14 @@ final class Functions {
     }
 
     /** The functions with their environments. Never fails, because a test may not need all variables. */
-    List<TemplateResource> resources(UnaryOperator<String> translate, Map<String, String> skippedTriggers) {
+    List<TemplateResource> resources(UnaryOperator<String> translate) {
         return all.stream()
                 .filter(Resource::mayExist)
-                .map(function -> resource(function, new Variables(function, translate), skippedTriggers))
+                .map(function -> resource(function, new Variables(function, translate)))
                 .toList();
     }
 
-    private static TemplateResource resource(
-            Resource function, Variables variables, Map<String, String> skippedTriggers) {
+    private static TemplateResource resource(Resource function, Variables variables) {
         String timeout = attempt(() -> Value.text(timeout(function))).orElse("");
         return new TemplateResource(
                 Kind.FUNCTION,
@@ -140,7 +131,6 @@ final class Functions {
                 name(function),
                 variables.resolved(),
                 variables.unresolved(),
-                timeout.matches("[0-9]{1,9}") ? Integer.parseInt(timeout) : DEFAULT_TIMEOUT_SECONDS,
-                skippedTriggers.getOrDefault(name(function), ""));
+                timeout.matches("[0-9]{1,9}") ? Integer.parseInt(timeout) : DEFAULT_TIMEOUT_SECONDS);
     }
 }

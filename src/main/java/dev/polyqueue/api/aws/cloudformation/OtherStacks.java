@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 record OtherStacks(Exports exports, Translation translation, Findings findings) {
 
     /** What to do about an ARN that has the deployment's account. */
-    static final String HOW_TO_TRANSLATE =
+    private static final String HOW_TO_TRANSLATE =
             "If you deploy to that account, set AWS::AccountId and AWS::Region in the template parameters";
 
     /** Leaves room for a prefix and a suffix in a queue's name. */
-    private static final int MAX_IMPORT_LENGTH = 60;
+    private static final int MAX_STEM_LENGTH = 60;
 
     /** Returns a value that can be resolved: if it imports an ARN that nothing exports, a stand-in is exported. */
     Value withStandIn(Resource owner, Value value, String service, boolean isFifo) {
@@ -34,7 +34,7 @@ record OtherStacks(Exports exports, Translation translation, Findings findings) 
         Template template = owner.template();
         String export = owner.exact().text(Resolver.argumentOf(value));
         if (template.supplied(export) == null && !exports.has(export)) {
-            String name = "imported-" + Template.shorten(export.replaceAll("[^\\w-]", "-"), MAX_IMPORT_LENGTH)
+            String name = "imported-" + Template.shorten(export.replaceAll("[^\\w-]", "-"), MAX_STEM_LENGTH)
                     + (isFifo ? ".fifo" : "");
             exports.invent(export, owner.deployment().arn(service, name));
             findings.warn(
@@ -78,14 +78,23 @@ record OtherStacks(Exports exports, Translation translation, Findings findings) 
                 .orElse(List.of());
     }
 
-    /** Unless the deployment's account is known, the name of a declared queue is taken to mean that queue. */
-    boolean isInAnotherAccount(Arn queue, Deployment deployment, Set<Key> declared) {
-        return !translation.isLocalAccount(queue.account())
-                && !(translation.isLocalAccount(deployment.account())
-                        && declared.contains(new Key(Kind.QUEUE, queue.resource())));
+    /** Another account's queue gets a stand-in, whose name tells it from all other queues of the same name. */
+    Needed triggerQueue(Resource mapping, Arn arn, Location usedAt, Set<Key> taken) {
+        if (translation.isLocalAccount(arn.account())) {
+            return queue(mapping, arn.resource(), usedAt);
+        }
+        String suffix = arn.resource().endsWith(".fifo") ? ".fifo" : "";
+        String full = String.join("-", arn.resource().replaceFirst("\\.fifo$", ""), arn.account(), arn.region());
+        String stem = Template.shorten(full.replaceAll("[^\\w-]", "-"), MAX_STEM_LENGTH);
+        String name = stem + suffix;
+        for (int n = 2; taken.contains(new Key(Kind.QUEUE, name)); n++) {
+            name = stem + "-" + n + suffix;
+        }
+        String warning = arn + " is in another account, so " + name + " stands in for it. " + HOW_TO_TRANSLATE;
+        return needed(Kind.QUEUE, name, mapping, usedAt, warning);
     }
 
-    Needed queue(Resource owner, String name, Location usedAt) {
+    private Needed queue(Resource owner, String name, Location usedAt) {
         String warning = "no template declares the queue " + name + ", so it is created unless it exists";
         return needed(Kind.QUEUE, name, owner, usedAt, warning);
     }

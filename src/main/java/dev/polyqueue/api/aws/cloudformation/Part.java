@@ -1,5 +1,6 @@
 package dev.polyqueue.api.aws.cloudformation;
 
+import dev.polyqueue.api.aws.Arn;
 import dev.polyqueue.platform.yaml.Value;
 import dev.polyqueue.provisioning.TemplateResource;
 import dev.polyqueue.provisioning.TemplateResource.Kind;
@@ -28,9 +29,8 @@ sealed interface Part {
 
     record Subscription(Key key, Resource source, Value entry) implements Part {}
 
-    record Trigger(Key key, Resource source, Value entry, Key queue, int timeoutSeconds) implements Part {}
-
-    record SkippedTrigger(Key key, Resource source, String reason) implements Part {}
+    /** @param queue the queue with that ARN, or its stand-in */
+    record Trigger(Key key, Resource source, Value entry, Arn arn, Key queue, int timeoutSeconds) implements Part {}
 
     /** @param document null if it was skipped */
     record Policy(Key key, Resource source, @Nullable Value document) implements Part {}

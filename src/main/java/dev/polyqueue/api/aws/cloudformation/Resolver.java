@@ -250,12 +250,16 @@ record Resolver(Template template, Deployment deployment, Exports exports, Mode 
             template.spend(
                     at, found instanceof Entries mapping ? mapping.entries().size() : 0);
             found = found == null ? null : found.at(key);
-        }
-        if (found == null && arguments.size() > 3) {
-            return evaluate(arguments.get(3).at("DefaultValue"));
-        }
-        if (found == null) {
-            throw invalid(at, "Mappings has no value for " + String.join(" / ", keys));
+            if (found == null && arguments.size() > 3) {
+                return evaluate(arguments.get(3).at("DefaultValue"));
+            }
+            if (found == null) {
+                String cause = key.contains(deployment.account())
+                        ? "AWS::AccountId"
+                        : key.contains(deployment.region()) ? "AWS::Region" : "";
+                String advice = cause.isEmpty() ? "" : ". Set " + cause + " in the template parameters";
+                throw invalid(at, "Mappings has no value for " + String.join(" / ", keys) + advice);
+            }
         }
         Value value = found;
         return template.once(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -72,6 +73,21 @@ final class Translation {
             String written = Objects.toString(url.group(1), Objects.toString(url.group(2), "us-east-1"));
             return new Deployment(account, deployed.contains(written) ? region : written).queueUrlPrefix();
         });
+    }
+
+    /** Like {@link #ofAddresses}, but a variable that is the ARN or URL of a trigger's queue gets its stand-in's. */
+    UnaryOperator<String> ofVariables(List<Part> parts) {
+        Map<String, String> standIns = new HashMap<>();
+        Part.only(Part.Trigger.class, parts).forEach(trigger -> {
+            Arn real = trigger.arn();
+            if (!isLocalAccount(real.account())) {
+                String name = trigger.queue().name();
+                String url = new Deployment(real.account(), real.region()).queueUrlPrefix() + "/" + real.resource();
+                standIns.put(url, new Deployment(account, region).queueUrlPrefix() + "/" + name);
+                standIns.put(real.toString(), arn("sqs", name));
+            }
+        });
+        return text -> standIns.getOrDefault(text, ofAddresses(text));
     }
 
     /** A policy also names accounts and regions by themselves, and in the ARNs of principals and sources. */

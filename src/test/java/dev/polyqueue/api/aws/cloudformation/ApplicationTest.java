@@ -345,12 +345,25 @@ class ApplicationTest {
     }
 
     @Test
-    void aTriggerInTheWrongAccountIsSkippedEvenIfAQueueHasItsName() {
+    void aTriggerInTheWrongAccountGetsAStandInEvenIfAQueueHasItsName() {
         parameters.putAll(DEPLOYMENT);
 
         Converted converted = load(EXPORTING, CONSUMING.formatted("'arn:aws:sqs:eu-west-1:444455556666:orders'"));
 
         assertThat(converted.warnings()).singleElement().asString().contains("is in another account");
+        assertThat(at(converted, "/lambda").findValuesAsString("queue"))
+                .containsExactly("orders-444455556666-eu-west-1");
+    }
+
+    @Test
+    void standInsForLongNamesFitTheLimitAndStayApart() {
+        String consuming = CONSUMING.formatted("'arn:aws:sqs:us-east-1:444455556666:" + "q".repeat(75) + ".fifo'");
+
+        Converted converted = load(consuming, consuming, consuming.replace("4444", "7777"));
+
+        assertThat(at(converted, "/sqs").findValuesAsString("name"))
+                .hasSize(2)
+                .allMatch(name -> name.length() <= 80 && name.endsWith(".fifo"));
     }
 
     @Test
