@@ -149,8 +149,10 @@ export interface Polyqueue {
    * the handler is loaded and while it runs, so different functions take turns. A handler that outlasts the function's
    * `Timeout` is not cut off, but causes a warning.
    *
-   * The handler is a function, or a name such as 'src/billing.handler', relative to the working directory. For a name,
-   * each call loads the module afresh, but not the modules that it imports.
+   * The handler is a name such as 'src/billing.handler' (relative to the working directory), a loader, or a function.
+   * With a name or a loader, it gets its own copy of the project's modules, as on AWS, and shares installed libraries.
+   * So a spy on the test's copy of a module has no effect on it: patch the module in a loader instead. A function
+   * shares the test's modules.
    *
    * The trigger stops when the test ends or you call `reset`. If you attach it outside a test, such as in beforeAll, it
    * lasts until the file's last test ends or you stop it.
@@ -162,8 +164,7 @@ export interface Polyqueue {
    */
   trigger<Event = SqsEvent, Context = LambdaContext>(
     queueOrFunction: string,
-    handler:
-      string | ((event: Event, context: Context, callback: (error?: unknown, result?: unknown) => void) => unknown),
+    handler: string | HandlerLoader<Event, Context> | Handler<Event, Context>,
     options?: TriggerOptions,
   ): Promise<Trigger>;
 
@@ -427,6 +428,22 @@ export interface TriggerOptions {
    * module variables.
    */
   concurrency?: number;
+}
+
+export type Handler<Event = SqsEvent, Context = LambdaContext> = (
+  event: Event,
+  context: Context,
+  callback: (error?: unknown, result?: unknown) => void,
+) => unknown;
+
+export interface HandlerLoader<Event = SqsEvent, Context = LambdaContext> {
+  /**
+   * Imports the handler and returns it. Runs once, with the function's variables and its own copy of the project's
+   * modules, which you can patch here. It has 45 seconds, which don't count against the function's `Timeout`.
+   *
+   * @example await polyqueue.trigger('Billing', { load: async () => (await import('./billing.ts')).handler })
+   */
+  load(): Handler<Event, Context> | Promise<Handler<Event, Context>>;
 }
 
 export interface Trigger {

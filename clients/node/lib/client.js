@@ -216,8 +216,8 @@ class Polyqueue {
       filters = [],
       concurrency = 1,
     } = checked(options, TRIGGER);
-    if (!['function', 'string'].includes(typeof handler))
-      throw new TypeError(`The handler must be a function or its name, not ${kindOf(handler)}`);
+    if (!['function', 'string'].includes(typeof handler) && typeof handler?.load !== 'function')
+      throw new TypeError(`The handler must be a function, its name or { load }, not ${kindOf(handler)}`);
     if (!Array.isArray(filters)) throw new TypeError('The filters option must be an array of patterns');
     return await triggersOf.get(this).attach(queue, handler, {
       BatchSize: batchSize,

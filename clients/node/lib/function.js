@@ -6,15 +6,19 @@ const { existsSync, realpathSync } = require('node:fs');
 const path = require('node:path');
 const { performance } = require('node:perf_hooks'); // fake timers replace only the global one
 const { clearTimeout, setTimeout } = require('node:timers');
-const { pathToFileURL } = require('node:url');
 const { watchRequests } = require('./hosts');
-const { jestState } = require('./runners');
+const { ProjectCopy, importWithRunner } = require('./modules');
 const { turns } = require('./turns');
 
 /** Without a template. After this time, the server counts an invocation as failed. */
 const TIMEOUT_SECONDS = 900;
+/** Shorter than a test's default timeout, whose message would say less. */
+const LOAD_SECONDS = 45;
 const CALLBACK_PARAMETERS = 3;
 const EXTENSIONS = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
+
+/** The handlers that loaders have returned. One that comes twice is not from a new copy of its module. */
+const fromLoaders = new WeakSet();
 
 class LambdaFunction {
   #turn;
@@ -34,10 +38,22 @@ class LambdaFunction {
     this.#warn = (text) => warn(`The function ${functionName} ${text}`);
   }
 
-  /** Takes a function, or its name. */
-  async load(handler) {
-    this.#handler = typeof handler === 'string' ? await turns.take(this.#turn, () => loadAfresh(handler)) : handler;
+  /** Takes a function, its name, or a loader. */
+  async load(handler, seconds = LOAD_SECONDS) {
+    this.#handler = typeof handler === 'function' ? handler : await this.#loadCopy(handler, seconds);
     return this;
+  }
+
+  #loadCopy(handler, seconds) {
+    this.#turn.modules = new ProjectCopy();
+    return turns.take(this.#turn, () => {
+      let timer;
+      return new Promise((resolve, reject) => {
+        const giveUp = () => reject(new Error(`The function ${this.#turn.name} did not load within ${seconds} s`));
+        timer = setTimeout(giveUp, seconds * 1000).unref();
+        (typeof handler === 'string' ? loadByName(handler) : runLoader(handler)).then(resolve, reject);
+      }).finally(() => clearTimeout(timer));
+    });
   }
 
   invoke(event) {
@@ -91,8 +107,8 @@ class LambdaFunction {
   }
 }
 
-/** Runs a new copy of the module in 'src/orders.handler'. Code that imports the module does not get that copy. */
-async function loadAfresh(handler) {
+/** Takes a name such as 'src/orders.handler'. */
+async function loadByName(handler) {
   const suffix = path.extname(handler);
   const stem = path.resolve(handler.slice(0, handler.length - suffix.length));
   const file = suffix && EXTENSIONS.map((extension) => stem + extension).find((each) => existsSync(each));
@@ -100,30 +116,21 @@ async function loadAfresh(handler) {
     throw new TypeError(
       `Cannot find the module of the handler '${handler}' in ${process.cwd()}. Write it as 'directory/module.export'`,
     );
-  const exported = await (jestState() ? requireInJest : importAfresh)(realpathSync(file));
+  const exported = await importWithRunner(realpathSync(file));
   const name = suffix.slice(1);
   const found = exported[name] ?? exported.default?.[name];
   if (typeof found !== 'function') throw new TypeError(`${file} exports no function named ${name}`);
   return found;
 }
 
-/** Jest has its own module registry, and import() needs a flag there. */
-function requireInJest(file) {
-  let exported;
-  require('@jest/globals').jest.isolateModules(() => void (exported = require(file)));
-  return exported;
-}
-
-/** Node caches an ES module by its URL, and a CommonJS module by its file. */
-async function importAfresh(file) {
-  const earlier = require.cache[file];
-  delete require.cache[file];
-  try {
-    return await import(`${pathToFileURL(file)}?${randomUUID()}`);
-  } finally {
-    if (earlier) require.cache[file] = earlier;
-    else delete require.cache[file];
-  }
+async function runLoader(loader) {
+  const handler = await loader.load();
+  const example = "{ load: async () => (await import('./app.js')).handler }";
+  if (typeof handler !== 'function') throw new TypeError(`The loader must return the handler, as in ${example}`);
+  if (fromLoaders.has(handler))
+    throw new TypeError(`The loader returned a handler that was already loaded. Import it inside, as in ${example}`);
+  fromLoaders.add(handler);
+  return handler;
 }
 
 function createContext(functionName, functionArn, timeoutSeconds) {

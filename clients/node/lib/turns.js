@@ -1,5 +1,5 @@
 'use strict';
-// Gives each handler its function's environment variables. A process has only one set, so functions take turns.
+// Gives each handler its function's variables and modules. A process has only one set of each, so functions take turns.
 
 const { clearTimeout, setTimeout } = require('node:timers'); // fake timers replace only the global ones
 const { isDeepStrictEqual } = require('node:util');
@@ -7,20 +7,21 @@ const { assign } = require('./environment');
 
 const TURN_SECONDS = 30;
 
-/** First come, first served. Neighbors in the line that have the same variables run together. */
+/** First come, first served. Neighbors in the line that have the same variables and modules run together. */
 class Turns {
   #seconds;
   #line = [];
   #applied = {};
   #earlier = {};
+  #modules;
 
   constructor(seconds = TURN_SECONDS) {
     this.#seconds = seconds;
   }
 
-  /** Waits until the process has these variables, and keeps them until the work has ended. */
-  async take({ owner, name, variables }, work) {
-    const turn = { owner, name, variables };
+  /** Waits until the process has these variables and modules (by default the test's), and keeps them for the work. */
+  async take({ owner, name, variables, modules }, work) {
+    const turn = { owner, name, variables, modules };
     let timer;
     try {
       await new Promise((start, refuse) => {
@@ -28,7 +29,7 @@ class Turns {
           refuse(
             new Error(
               `The function ${name} waited ${this.#seconds} s for ${this.#line[0]?.name} to return.` +
-                ' Functions with different variables take turns, so one cannot wait for another',
+                ' Functions with different variables or modules take turns, so one cannot wait for another',
             ),
           );
         timer = setTimeout(giveUp, this.#seconds * 1000).unref();
@@ -55,8 +56,13 @@ class Turns {
       this.#earlier = assign(process.env, wanted);
       this.#applied = wanted;
     }
-    for (const { variables, start } of line) {
-      if (!isDeepStrictEqual(variables, wanted)) break;
+    if (line[0]?.modules !== this.#modules) {
+      this.#modules?.leave();
+      this.#modules = line[0]?.modules;
+      this.#modules?.enter();
+    }
+    for (const { variables, modules, start } of line) {
+      if (modules !== this.#modules || !isDeepStrictEqual(variables, wanted)) break;
       start();
     }
   }

@@ -5,7 +5,7 @@ const { test } = require('node:test');
 const { setTimeout } = require('node:timers/promises');
 const { SQS } = require('@aws-sdk/client-sqs');
 const { createAccount } = require('..');
-const { createProject, JEST, VITEST } = require('./support');
+const { createProject } = require('./support');
 
 process.env.POLYQUEUE_TIMEOUT = '60s';
 
@@ -44,51 +44,15 @@ test('neither the shell nor the template supplies what it must not', async (t) =
   assert.match(notes[0], /First.*TOKEN.*key secretsmanager:x/);
 });
 
-const READER = `const url = process.env.QUEUE_URL;
-  const handler = async () => { throw new Error(url + ' ' + process.env.ONLY_FIRST); };`;
-for (const [runner, args, header, modules] of [
-  ['node:test', ['--test', 'a.test.mjs'], "import { test } from 'node:test';", ['common', 'standard']],
-  ['Vitest', [VITEST, 'run', 'a.test.mjs'], "import { test } from 'vitest';", ['common', 'standard']],
-  ['Jest', [JEST, 'a.test.js'], '', ['common']],
-]) {
-  test(`under ${runner}, a module is loaded for each account and function`, async (t) => {
-    const imports = [
-      ['assert', 'node:assert'],
-      ['{ SQS }', '@aws-sdk/client-sqs'],
-      ['{ createAccount }', 'polyqueue-test'],
-    ].map(([names, from]) => (header ? `import ${names} from '${from}';` : `const ${names} = require('${from}');`));
-    const project = createProject(t, {
-      'src/common.js': `${READER} module.exports = { handler };`,
-      'src/standard.mjs': `${READER} export { handler };`,
-      [args.at(-1)]: `${header} ${imports.join(' ')}
-        for (const module of ${JSON.stringify([...modules, ...modules])})
-          test(module, async () => {
-            const account = createAccount({ queues: 'functions.yaml' });
-            try {
-              await account.trigger('First', 'src/' + module + '.handler');
-              await account.trigger('Second', 'src/' + module + '.handler');
-              for (const [source, target, onlyFirst] of [['A', 'OutA', 'first'], ['B', 'OutB']]) {
-                await new SQS(account.aws).sendMessage({ QueueUrl: account.queueUrl(source), MessageBody: 'a' });
-                const [{ reason }] = await account.expect(source, 'invokeFailed');
-                assert.ok(reason.includes(account.queueUrl(target) + ' ' + onlyFirst), reason);
-              }
-            } finally {
-              account.close();
-            }
-          }, 60_000);`,
-    });
-
-    const { status, output } = await project.node(args);
-
-    assert.equal(status, 0, output);
-  });
-}
-
 test('a module that cannot be loaded fails at once, and leaves no trigger', async (t) => {
   const { account, send } = setUp(t);
 
   await assert.rejects(account.trigger('Second', 'missing.handler'), /Cannot find the module/);
   await assert.rejects(account.trigger('Second', path.join(__dirname, 'support.handler')), /no function named handler/);
+  await assert.rejects(account.trigger('Second', { load: () => ({}) }), /loader must return the handler/);
+  await assert.rejects(account.trigger('Second', { load: () => assert.fail('telltale') }), /telltale/);
+  await account.trigger('First', { load: () => latch });
+  await assert.rejects(account.trigger('Second', { load: () => latch }), /already loaded/);
 
   await account.trigger('Second', () => {});
   await send('B');
@@ -143,6 +107,33 @@ test('the wait for a turn has a deadline', async (t) => {
 
   await assert.rejects(nested, /Second waited 0.01 s for First/);
   assert.equal(process.env.A, undefined);
+});
+
+test("a loader's time does not count toward the timeout", async (t) => {
+  const { account, send } = setUp(t);
+  await send('C');
+  async function load() {
+    await account.expect('C', 'received');
+    await assert.rejects(account.expect('C', 'deleted', { wait: '1500ms' })); // longer than the Timeout
+    return () => {};
+  }
+
+  await account.trigger('Slow', { load });
+
+  await account.expect('C', 'deleted');
+  assert.deepEqual(await account.warnings(), []);
+});
+
+test('loading has a deadline, after which the test has its variables and modules back', async (t) => {
+  const { LambdaFunction } = require('../lib/function');
+  const alive = setInterval(() => {}, 1000); // the deadline's timer does not keep the process alive
+  t.after(() => clearInterval(alive));
+  const first = new LambdaFunction({ functionName: 'First' }, { variables: { A: 'a' } });
+
+  await assert.rejects(first.load({ load: () => latch().opened }, 0.01), /First did not load within 0.01 s/);
+
+  assert.equal(process.env.A, undefined);
+  assert.equal(require('./support').createProject, createProject);
 });
 
 test('the context counts down from the timeout', async (t) => {

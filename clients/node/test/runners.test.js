@@ -125,6 +125,9 @@ describe('usePolyqueue', { concurrency: 2 }, () => {
         await trigger.stop();
         type Handler = (event: { own: 1 }, context: { done(): void }, callback: (error?: Error | null, result?: string) => void) => void;
         await polyqueue.trigger('orders', (() => {}) as Handler);
+        await polyqueue.trigger('orders', { load: async () => (() => {}) as Handler });
+        // @ts-expect-error
+        await polyqueue.trigger('orders', { load: async () => ({ handler() {} }) });
         // @ts-expect-error
         await polyqueue.expect('invoices', 'snet');`,
     });
