@@ -17,8 +17,9 @@ class ProjectCopy {
   #setAside;
 
   constructor() {
-    if (!jestState()) hookIntoNode();
-    const caches = jestState() ? jestCaches() : [requireCache(), ...vitestCaches()];
+    const inSandbox = globalThis !== mainGlobal; // under Jest, and in Vitest's VM pools
+    if (!inSandbox) hookIntoNode();
+    const caches = [...(inSandbox ? sandboxCaches() : [requireCache()]), ...vitestCaches()];
     this.#setAside = new Map(caches.map((cache) => [cache, []]));
   }
 
@@ -46,7 +47,7 @@ class ProjectCopy {
 function importWithRunner(file) {
   if (globalThis.__vitest_index__) return globalThis.__vitest_index__.vi.importActual(file);
   if (!jestState()) return import(pathToFileURL(file).href);
-  const canCopyEsModules = vm.SourceTextModule && jestCaches().length > 1;
+  const canCopyEsModules = vm.SourceTextModule && sandboxCaches().length > 1;
   return canCopyEsModules ? import(file) : require(file);
 }
 
@@ -70,10 +71,10 @@ function vitestCaches() {
 }
 
 /**
- * jest.isolateModules would copy the libraries too, and miss what a handler requires later. Jest's require.cache is a
- * read-only view, so this watches a lookup to find the maps behind it. Only recent versions include ES modules.
+ * A sandbox's require.cache is a read-only view, so this watches a lookup to find the maps behind it. Recent versions
+ * of Jest have a second one for ES modules. jest.isolateModules would copy the libraries too, and miss later requires.
  */
-function jestCaches() {
+function sandboxCaches() {
   const { prototype } = mainGlobal.Map;
   const { get } = prototype;
   const caches = new Set();
@@ -86,7 +87,7 @@ function jestCaches() {
   } finally {
     prototype.get = get;
   }
-  if (caches.size === 0) throw new Error('With this version of Jest, pass the handler as a function');
+  if (caches.size === 0) throw new Error('With this test runner, pass the handler as a function');
   return [...caches];
 }
 
@@ -106,6 +107,8 @@ function importRequiredEsModules() {
     const [, file, format] = args;
     const copy = Atomics.load(state.activeCopy, 0);
     if (!copy || !/^module/.test(format) || !isProjectModule(file)) return compile.apply(this, args);
+    if (!Module.registerHooks)
+      throw new Error(`Before Node 22.15, a function cannot require its own copy of ${file}. Use import() instead`);
     compile.call(this, `export * as all from ${JSON.stringify(pathToFileURL(file))}`, `${file}.${copy}`, 'module');
     const { all } = this.exports;
     this.exports = all['module.exports'] ?? ('default' in all ? { __esModule: true, ...all } : all);

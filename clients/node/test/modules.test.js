@@ -1,8 +1,10 @@
 // Each function has its own copy of the project's modules. project/layouts.cjs holds the checks.
 const assert = require('node:assert/strict');
 const { symlinkSync } = require('node:fs');
+const { registerHooks } = require('node:module');
 const path = require('node:path');
 const { test } = require('node:test');
+const { createAccount } = require('..');
 const { createProject, JEST, VITEST } = require('./support');
 
 const CONFIG = '{ url: process.env.QUEUE_URL, onlyFirst: process.env.ONLY_FIRST }';
@@ -42,6 +44,8 @@ const FILES = {
   'pay.js': "exports.charge = () => 'real';",
   'paying.js': common(`const config = { ...${CONFIG}, paid: require('./pay').charge() }`),
   'typed-paying.ts': standard(`import { charge } from './pay'; const config = { ...${CONFIG}, paid: charge() }`),
+  'tax.ts': "export const rate = () => 'real';",
+  'taxing.ts': standard(`import { rate } from './tax'; const config = { ...${CONFIG}, rate: rate() }`),
 
   'copied/nodejs/node_modules/own/index.js': COMMON_CONFIG,
   'copied/nodejs/node_modules/copied/index.js': '',
@@ -73,13 +77,25 @@ const STANDARD = `
   'CommonJS that imports an ES module': { first: 'common-import.handler' },
   'createRequire': { first: 'create-require.handler' },
   'a loader that imports': { first: { load: async () => (await import('./standard.mjs')).handler } },`;
-const REQUIRED = process.features.require_module ? "'a required ES module': { first: 'require-standard.handler' }," : '';
+const REQUIRED = registerHooks ? "'a required ES module': { first: 'require-standard.handler' }," : '';
 const TYPESCRIPT = `
   'TypeScript': { first: 'typed.handler', importConfig: async () => (await import('./settings')).config },
   'TypeScript with a loader': { first: { load: async () => (await import('./typed')).handler } },
   'a loader that resets': { first: { load: async () => (vi.resetModules(), await import('./typed')).handler } },
+  'a spy in a loader': {
+    first: {
+      async load() {
+        vi.spyOn(await import('./tax'), 'rate').mockReturnValue('spy');
+        return (await import('./taxing')).handler;
+      },
+    },
+    expected: { rate: 'spy' },
+  },
   'vi.mock': { first: 'typed-paying.handler', expected: { paid: 'mock' } },`;
 const REQUIRE = "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
+
+const VITEST_HEADER = `import { test, vi } from 'vitest'; import { charge } from './pay';
+  vi.mock('./pay'); vi.mocked(charge).mockReturnValue('mock');`;
 
 const RUNNERS = {
   'node:test': {
@@ -89,8 +105,13 @@ const RUNNERS = {
   },
   Vitest: {
     args: [VITEST, 'run', '--testTimeout=90000', 'a.test.ts'],
-    header: "import { test, vi } from 'vitest'; vi.mock('./pay', () => ({ charge: () => 'mock' }));",
+    header: VITEST_HEADER,
     layouts: COMMON + STANDARD + REQUIRED + TYPESCRIPT,
+  },
+  'Vitest with a VM pool': {
+    args: [VITEST, 'run', '--pool=vmThreads', '--testTimeout=90000', 'a.test.ts'],
+    header: VITEST_HEADER,
+    layouts: COMMON + TYPESCRIPT,
   },
   Jest: {
     args: [JEST, '--testTimeout=90000', 'a.test.js'],
@@ -121,3 +142,11 @@ for (const [runner, { args, header, layouts }] of Object.entries(RUNNERS)) {
     assert.equal(status, 0, output);
   });
 }
+
+test('a required ES module that cannot be copied is refused', { skip: Boolean(registerHooks) }, async (t) => {
+  const { directory } = createProject(t, FILES);
+  const account = createAccount({ queues: path.join(directory, 'functions.yaml') });
+  t.after(() => account.close());
+
+  await assert.rejects(account.trigger('First', path.join(directory, 'require-standard.handler')), /import\(\)/);
+});
