@@ -94,22 +94,22 @@ const TYPESCRIPT = `
   'vi.mock': { first: 'typed-paying.handler', expected: { paid: 'mock' } },`;
 const REQUIRE = "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
 
-const VITEST_HEADER = `import { test, vi } from 'vitest'; import { charge } from './pay';
+const VITEST_HEADER = `import { afterAll, test, vi } from 'vitest'; import { charge } from './pay';
   vi.mock('./pay'); vi.mocked(charge).mockReturnValue('mock');`;
 
 const RUNNERS = {
   'node:test': {
     args: ['--test', 'a.test.mjs'],
-    header: `import { test } from 'node:test'; ${REQUIRE}`,
+    header: `import { after as afterAll, test } from 'node:test'; ${REQUIRE}`,
     layouts: COMMON + STANDARD + REQUIRED,
   },
   Vitest: {
-    args: [VITEST, 'run', '--testTimeout=90000', 'a.test.ts'],
+    args: [VITEST, 'run', '--testTimeout=90000', '--hookTimeout=90000', 'a.test.ts'],
     header: VITEST_HEADER,
     layouts: COMMON + STANDARD + REQUIRED + TYPESCRIPT,
   },
   'Vitest with a VM pool': {
-    args: [VITEST, 'run', '--pool=vmThreads', '--testTimeout=90000', 'a.test.ts'],
+    args: [VITEST, 'run', '--pool=vmThreads', '--testTimeout=90000', '--hookTimeout=90000', 'a.test.ts'],
     header: VITEST_HEADER,
     layouts: COMMON + TYPESCRIPT,
   },
@@ -131,7 +131,7 @@ for (const [runner, { args, header, layouts }] of Object.entries(RUNNERS)) {
       ...FILES,
       [args.at(-1)]: `${header}
         for (const name of ['copied', 'installed', 'polyqueue-test']) require(name).seenByTest = true;
-        require('./layouts.cjs')(test, { ${layouts} });`,
+        require('./layouts.cjs')(test, afterAll, { ${layouts} });`,
     });
     const file = (name) => path.join(project.directory, name);
     symlinkSync(file('workspace'), file('node_modules/workspace'));

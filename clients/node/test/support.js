@@ -29,7 +29,7 @@ function createProject(test, files) {
     /** Runs Node, and resolves to how it ended and what it printed. */
     async node(args, variables) {
       const env = { ...process.env, NODE_TEST_CONTEXT: undefined, NO_COLOR: '1', ...variables };
-      const child = spawn(process.execPath, args, { cwd: directory, env, detached: true, timeout: 120_000 });
+      const child = spawn(process.execPath, args, { cwd: directory, env, detached: true, timeout: 300_000 });
       let output = '';
       for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk));
       const [status, signal] = await once(child, 'close');

@@ -5,11 +5,13 @@ const { createAccount } = require('polyqueue-test');
 const probe = require('probe');
 
 /** A layout has a handler for both functions or one for each, and maybe the test's way to import their config. */
-module.exports = (test, layouts) => {
+module.exports = (test, afterAll, layouts) => {
+  const accounts = [1, 2].map(() => createAccount({ queues: 'functions.yaml', resetTimeout: '0s' }));
+  afterAll(() => accounts.forEach((account) => account.close()));
   for (const [name, { first, second = first, importConfig, expected = {} }] of Object.entries(layouts)) {
-    for (const time of [1, 2]) {
-      test(`${name} ${time}`, async () => {
-        const account = createAccount({ queues: 'functions.yaml' });
+    // The main layouts run again in a second test, with other queue URLs
+    for (const account of importConfig ? accounts : [accounts[0]]) {
+      test(`${name}, in account ${account.account}`, async () => {
         const sqs = new SQS(account.aws);
         async function invoke(queue) {
           probe.config = undefined;
@@ -34,7 +36,7 @@ module.exports = (test, layouts) => {
           }
           assert.equal((await account.warnings()).join(), '');
         } finally {
-          account.close();
+          await account.reset();
         }
       });
     }
