@@ -141,6 +141,7 @@ class OtherLanguagesIT {
     }
 
     @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void theNodePackageWorks() throws Exception {
         assumeInstalled("node", HAS_NODE + " && test -d node_modules/jest # npm ci installs it");
         output("node", "npm test");
