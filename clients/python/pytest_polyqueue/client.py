@@ -147,7 +147,7 @@ class Polyqueue:
         if account not in (None, "default"):
             raise ValueError(f'account must be "default" or None, not {account!r}')
         self._server = _Connection(url)
-        self._report = _report
+        self._root, self._report = _root, _report
         self._triggers: list[Trigger] = []
         self._handler_warnings: dict[str, None] = {}  # in order, and each only once
         self._oci_directory: tempfile.TemporaryDirectory[str] | None = None
@@ -598,8 +598,9 @@ class Polyqueue:
 
         Args:
             queue: the name or logical ID of a queue or function.
-            handler: a function that takes Lambda's event and context, or its name, such as "billing.handler". For a
-                name, each call loads the module afresh, but not the modules that it imports.
+            handler: a function that takes Lambda's event and context, or its name, such as "billing/app.handler". With
+                a name, the handler gets its own copy of the project's modules, which :meth:`Trigger.module` returns. A
+                function shares the test's modules.
             batch_size: the maximum number of messages per event. Defaults to 10. A larger batch requires a batching
                 window.
             batching_window_seconds: how long to collect a batch, on the account's clock. Defaults to 0.
@@ -628,6 +629,7 @@ class Polyqueue:
             members,
             handler,
             owner=self,
+            project=self._root,
             find_variables=lambda: self._handler_variables(queue),
             warn=self._handler_warnings.setdefault,
         )

@@ -2,15 +2,11 @@
 
 import contextlib
 import decimal
-import filecmp
 import http.server
-import importlib.machinery
-import importlib.util
+import importlib
 import json
 import secrets
 import socketserver
-import sys
-import sysconfig
 import threading
 import time
 import traceback
@@ -20,6 +16,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
+from .modules import Modules
 from .variables import TURNS
 
 __tracebackhide__ = True  # pytest shows the line of the test, not those of this module
@@ -64,13 +61,14 @@ class Trigger:
         handler: Handler | str,
         *,
         owner: object,
+        project: Path,
         find_variables: Callable[[], Mapping[str, str | None]],
         warn: Callable[[str], None],
     ) -> None:
         self._call, self._path, self._members, self._owner, self._warn = call, path, members, owner, warn
         self._attaching = threading.RLock()  # the first event can arrive before the function's name and handler do
         self._handler: Handler | None = None
-        self._module: ModuleType | None = None
+        self._modules = Modules(handler, project) if isinstance(handler, str) else None
         self._stopped = False
         self._outlives_tests = False
         self._listener = _Listener(self._invoke)
@@ -80,13 +78,11 @@ class Trigger:
             undo.callback(call, "DELETE", f"triggers/{self._attached['id']}")
             # Only a template's function has a timeout
             self._variables = find_variables() if self._attached.get("timeoutSeconds") else {}
-            if isinstance(handler, str):
-                name, _, attribute = handler.replace("/", ".").rpartition(".")
-                with TURNS.take(owner, self._attached["functionName"], self._variables):  # runs its packages' code
-                    self._module = _new_module(name, handler)
-                with self._take_turn():
-                    handler = _load(self._module, attribute)
-            self._handler = handler
+            if self._modules:
+                with self._take_turn(), self._refusing_patches():
+                    self._handler = self._modules.load()
+            elif callable(handler):
+                self._handler = handler
             undo.pop_all()
 
     def __enter__(self) -> "Trigger":
@@ -94,6 +90,14 @@ class Trigger:
 
     def __exit__(self, *exception: object) -> None:
         self.stop()
+
+    def module(self, name: str) -> ModuleType:
+        """Returns the handler's copy of a module, to patch or inspect. Imports it if the handler has not yet done so.
+
+        ``monkeypatch.setattr(trigger.module("pay"), "charge", fake)``
+        """
+        with self._take_turn(), self._refusing_patches():
+            return importlib.import_module(name)
 
     def stop(self) -> None:
         """Stops the trigger before the test ends. Running invocations finish, and their results still apply."""
@@ -107,7 +111,10 @@ class Trigger:
             self._attached = self._call("POST", self._path, {"endpoint": self._listener.url, **self._members})
 
     def _take_turn(self) -> contextlib.AbstractContextManager[Callable[[], bool]]:
-        return TURNS.take(self._owner, self._attached["functionName"], self._variables, self._module)
+        return TURNS.take(self._owner, self._attached["functionName"], self._variables, self._modules)
+
+    def _refusing_patches(self, warn: Callable[[str], None] | None = None) -> contextlib.AbstractContextManager[None]:
+        return self._modules.refusing_patches(warn) if self._modules else contextlib.nullcontext()
 
     def _invoke(self, event: bytes) -> str:
         with self._attaching:
@@ -118,7 +125,7 @@ class Trigger:
         warning = (
             f"The function {name} ran longer than its Timeout of {timeout} s. AWS would stop it and retry the event"
         )
-        with self._take_turn() as lasts:
+        with self._take_turn() as lasts, self._refusing_patches(self._warn):
             # A timer, because the handler may never return. Once its test has ended, it must not blame the next one
             overdue = threading.Timer(timeout, lambda: self._warn(warning) if lasts() else None)
             overdue.daemon = True
@@ -128,56 +135,6 @@ class Trigger:
             finally:
                 overdue.cancel()
         return json.dumps(result, default=_decimal_as_number)
-
-
-def _new_module(name: str, handler: str) -> ModuleType:
-    """Makes a copy of a module that has not run yet. Code that imports the module does not get that copy."""
-    files = {Path(entry, *name.split(".")).with_suffix(".py").resolve() for entry in sys.path} if name else set()
-    own = sorted(str(file) for file in files if file.is_file() and not _is_installed(file))
-    if len(own) > 1:  # as in SAM's default layout, where each function has an app.py
-        raise ImportError(
-            f'The handler "{handler}" could be in {" or ".join(own)}. Add their parent directory to'
-            f' pytest\'s pythonpath, and write it as "directory/{handler}"'
-        )
-    spec = importlib.util.find_spec(name) if name else None
-    if not spec:
-        raise ModuleNotFoundError(
-            f'Cannot find the module of the handler "{handler}". Write it as "module.function", and add the'
-            " module's directory to pytest's pythonpath"
-        )
-    return importlib.util.module_from_spec(spec)
-
-
-def _is_installed(file: Path) -> bool:
-    return any(file.is_relative_to(Path(sysconfig.get_path(place)).resolve()) for place in ("stdlib", "purelib"))
-
-
-def _load(module: ModuleType, attribute: str) -> Handler:
-    loader = module.__loader__
-    if loader:
-        loader.exec_module(module)
-    if isinstance(loader, importlib.machinery.SourceFileLoader) and (code := loader.get_code(module.__name__)):
-        _check_neighbors(Path(loader.path), code.co_names)
-    function: Handler = getattr(module, attribute)
-    if not callable(function):
-        raise TypeError(f"{module.__name__}.{attribute} must be a function, not {function.__class__.__name__}")
-    return function
-
-
-def _check_neighbors(file: Path, names: tuple[str, ...]) -> None:
-    """On AWS, each function imports its own utils.py. Here, the first one on the path serves them all."""
-    for name in names:
-        own, imported = file.with_name(f"{name}.py"), getattr(sys.modules.get(name), "__file__", None)
-        if (
-            imported
-            and own.is_file()
-            and not _is_installed(Path(imported).resolve())
-            and not filecmp.cmp(own, imported, False)
-        ):
-            raise ImportError(
-                f"{file} has imported {imported} instead of {own}, because all handlers share one process."
-                " Rename one of the two, or test these functions in separate runs"
-            )
 
 
 def _decimal_as_number(value: object) -> float:

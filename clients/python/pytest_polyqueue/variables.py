@@ -1,13 +1,13 @@
-"""Gives each handler its function's environment variables. A process has only one set, so functions take turns."""
+"""Gives each handler its function's variables and modules. A process has only one set, so functions take turns."""
 
 import contextlib
 import dataclasses
 import os
 import re
-import sys
 import threading
 from collections.abc import Callable, Iterator, Mapping
-from types import ModuleType
+
+from .modules import Modules
 
 # The variables that would select other credentials, or make SDKs ignore our endpoints
 OVERRIDING = re.compile(
@@ -35,39 +35,38 @@ class _Turn:
     owner: object
     function: str
     variables: Mapping[str, str | None]
-    module: ModuleType | None
+    modules: Modules | None  # None for those of the test
 
     def can_run_with(self, other: "_Turn") -> bool:
-        are_copies = self.module and other.module and self.module.__name__ == other.module.__name__
-        return self.variables == other.variables and (self.module is other.module or not are_copies)
+        return self.variables == other.variables and self.modules is other.modules
 
 
 class Turns:
-    """First come, first served. Neighbors in the line that have the same variables run together."""
+    """First come, first served. Neighbors in the line that have the same variables and modules run together."""
 
     def __init__(self) -> None:
         self._changed = threading.Condition()
         self._line: list[_Turn] = []
         self._applied: Mapping[str, str | None] = {}
         self._earlier: Mapping[str, str | None] = {}
-        self._replaced_modules: dict[str, ModuleType | None] = {}
+        self._modules: Modules | None = None
 
     @contextlib.contextmanager
     def take(
-        self, owner: object, function: str, variables: Mapping[str, str | None], module: ModuleType | None = None
+        self, owner: object, function: str, variables: Mapping[str, str | None], modules: Modules | None
     ) -> Iterator[Callable[[], bool]]:
-        """Waits until the process has these variables and this copy of a module, and keeps them for the block.
+        """Waits until the process has these variables and modules, and keeps them for the block.
 
         Yields a function that tells whether the turn still lasts.
         """
-        turn = _Turn(owner, function, variables, module)
+        turn = _Turn(owner, function, variables, modules)
         try:
             with self._changed:
                 self._update([*self._line, turn])
                 if not self._changed.wait_for(lambda: turn not in self._line or self._is_due(turn), TURN_SECONDS):
                     raise TimeoutError(
                         f"The function {function} waited {TURN_SECONDS} s for {self._line[0].function} to return."
-                        " Functions with different variables take turns, so one cannot wait for another"
+                        " Functions with their own variables or modules take turns, so one cannot wait for another"
                     )
                 if turn not in self._line:
                     raise RuntimeError(f"The test ended before the function {function} had its turn")
@@ -86,24 +85,19 @@ class Turns:
 
     def _update(self, line: list[_Turn]) -> None:
         self._line = line
+        modules = line[0].modules if line else None
+        if modules is not self._modules:  # first, because it waits for imports, which may read the variables
+            if self._modules:
+                self._modules.deactivate()
+            self._modules = modules
+            if modules:
+                modules.activate()
         wanted = line[0].variables if line else {}
         if wanted != self._applied:
             assign(self._earlier)
             self._applied, self._earlier = wanted, {name: os.environ.get(name) for name in wanted}
             assign(wanted)
-        self._register({turn.module.__name__: turn.module for turn in line if turn.module and self._is_due(turn)})
         self._changed.notify_all()
-
-    def _register(self, modules: dict[str, ModuleType]) -> None:
-        """Type hints, pickle and circular imports look for a handler's module in sys.modules."""
-        for name in self._replaced_modules.keys() - modules.keys():
-            if earlier := self._replaced_modules.pop(name):
-                sys.modules[name] = earlier
-            else:
-                sys.modules.pop(name, None)
-        for name, module in modules.items():
-            self._replaced_modules.setdefault(name, sys.modules.get(name))
-            sys.modules[name] = module
 
 
 TURNS = Turns()

@@ -82,19 +82,6 @@ def test_modules_with_the_same_name_must_be_told_apart(account, tmp_path, monkey
         assert directory in account.expect(source, "invokeFailed")[0]["reason"]
 
 
-def test_a_handler_must_not_import_the_module_of_another_function(account, tmp_path, monkeypatch):
-    for directory, value in (("copy", 1), ("other", 2), ("first", 1)):
-        (tmp_path / directory).mkdir()
-        (tmp_path / directory / "neighbor.py").write_text(f"VALUE = {value}")
-        (tmp_path / directory / f"in_{directory}.py").write_text("from neighbor import VALUE\nhandler = print")
-        monkeypatch.syspath_prepend(tmp_path / directory)
-
-    account.trigger("First", "in_first.handler")
-    account.trigger("Second", "in_copy.handler")
-    with pytest.raises(ImportError, match=r"first.neighbor.py instead of .*other.neighbor.py"):
-        account.trigger("Slow", "in_other.handler")
-
-
 def test_a_running_handler_finds_its_own_module(account, write_module):
     write_module("import pickle\nclass Order: pass\ndef handler(event, context): pickle.dumps(Order())")
     account.trigger("First", "function.handler")
