@@ -4,7 +4,9 @@ Description: Stores each order, and then sends one invoice for it
 
 Globals:
   Function:
-    CodeUri: .
+    Handler: app.lambda_handler
+    Layers:
+      - !Ref ShopLayer
     Runtime: python3.13
     Timeout: 20
 
@@ -29,10 +31,15 @@ Resources:
         - AttributeName: id
           KeyType: HASH
 
+  ShopLayer:
+    Type: AWS::Serverless::LayerVersion
+    Properties:
+      ContentUri: layer/
+
   Ordering:
     Type: AWS::Serverless::Function
     Properties:
-      Handler: ordering.handler
+      CodeUri: ordering/
       Environment:
         Variables:
           TABLE_NAME: !Ref OrderTable
@@ -51,7 +58,7 @@ Resources:
   Invoicing:
     Type: AWS::Serverless::Function
     Properties:
-      Handler: invoicing.handler
+      CodeUri: invoicing/
       Environment:
         Variables:
           TABLE_NAME: !Ref OrderTable

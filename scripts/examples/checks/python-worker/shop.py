@@ -15,7 +15,16 @@ def create_topic():
         "RawMessageDelivery": "true",
         "FilterPolicy": json.dumps({"amount": [{"numeric": [">", 0]}]}),
     }
-    topic.subscribe(Protocol="sqs", Endpoint=worker.queue("orders").attributes["QueueArn"], Attributes=attributes)
+    queue = worker.queue("orders")
+    statement = {
+        "Effect": "Allow",
+        "Principal": {"Service": "sns.amazonaws.com"},
+        "Action": "sqs:SendMessage",
+        "Resource": queue.attributes["QueueArn"],
+        "Condition": {"ArnEquals": {"aws:SourceArn": topic.arn}},
+    }
+    queue.set_attributes(Attributes={"Policy": json.dumps({"Version": "2012-10-17", "Statement": [statement]})})
+    topic.subscribe(Protocol="sqs", Endpoint=queue.attributes["QueueArn"], Attributes=attributes)
     return topic
 
 

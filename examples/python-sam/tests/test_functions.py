@@ -1,4 +1,5 @@
 import json
+from unittest import mock
 
 import boto3
 import pytest
@@ -19,9 +20,13 @@ def table(polyqueue, monkeypatch):
 
 
 @pytest.fixture(autouse=True)
-def functions(polyqueue, table):
-    polyqueue.trigger("Ordering", "ordering.handler")
-    polyqueue.trigger("Invoicing", "invoicing.handler")
+def ordering(polyqueue, table):
+    return polyqueue.trigger("Ordering", "ordering/app.lambda_handler")
+
+
+@pytest.fixture(autouse=True)
+def invoicing(polyqueue, table):
+    return polyqueue.trigger("Invoicing", "invoicing/app.lambda_handler")
 
 
 def place_order(polyqueue, **order):
@@ -42,3 +47,13 @@ def test_a_repeated_order_is_invoiced_once(polyqueue):
 
     polyqueue.expect("StoredOrders", "deleted", exactly=2)
     polyqueue.expect("Invoices", "sent", exactly=1)
+
+
+def test_an_invoice_that_cannot_be_sent_is_retried(polyqueue, invoicing):
+    with mock.patch.object(invoicing.module("shop"), "send", side_effect=ConnectionError):
+        place_order(polyqueue, id="44", amount=10)
+        polyqueue.expect("StoredOrders", "invokeFailed")
+
+    polyqueue.advance("30s")  # the visibility timeout
+
+    polyqueue.expect("Invoices", "sent", fields={"orderId": "44"}, exactly=1)
