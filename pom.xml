@@ -12,7 +12,7 @@
 
   <groupId>dev.polyqueue</groupId>
   <artifactId>polyqueue</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0-SNAPSHOT</version>
   <name>Polyqueue</name>
   <description>One durable queue server on PostgreSQL that speaks Amazon SQS and SNS, OCI Queue and Alibaba Cloud MNS</description>
 

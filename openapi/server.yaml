@@ -229,7 +229,7 @@ paths:
                 services: {sns: running, sqs: running, sts: running}
                 features: {sns: available, sqs: available, sts: available, initScripts: initialized}
                 edition: community
-                version: 0.1.0
+                version: 1.0.0
         '503':
           description: Not ready
           content:
@@ -239,7 +239,7 @@ paths:
                 services: {sns: starting, sqs: starting, sts: starting}
                 features: {sns: starting, sqs: starting, sts: starting, initScripts: initializing}
                 edition: community
-                version: 0.1.0
+                version: 1.0.0
     head:
       operationId: localStackHealthHead
       tags: [LocalStack]

@@ -6,6 +6,7 @@ backend in pyproject.toml.
 
 import base64
 import hashlib
+import re
 import sys
 import zipfile
 from pathlib import Path
@@ -18,13 +19,14 @@ except ImportError:  # Python 3.10
 source, output = map(Path, sys.argv[1:])
 project = tomllib.loads((source / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 package = project["name"].replace("-", "_")
-stem = f"{package}-{project['version'].replace('-', '')}"
+version = re.sub(r"-rc\.?", "rc", project["version"])  # Python spells 1.0.0-rc.1 as 1.0.0rc1
+stem = f"{package}-{version}"
 
 metadata = {
     "METADATA": [
         "Metadata-Version: 2.1",
         f"Name: {project['name']}",
-        f"Version: {project['version']}",
+        f"Version: {version}",
         f"Summary: {project['description']}",
         f"Requires-Python: {project['requires-python']}",
         *(f"Requires-Dist: {dependency}" for dependency in project["dependencies"]),

@@ -265,7 +265,7 @@ jobs:
           username: ${{ github.actor }}
           password: ${{ secrets.GITHUB_TOKEN }}
       - run: echo "IMAGE=${{ vars.IMAGE_REGISTRY }}/${GITHUB_REPOSITORY,,}${{ matrix.suffix }}" >> "$GITHUB_ENV"
-      # tagged with the version, and with "latest" unless it is a pre-release such as 1.2.3-rc1
+      # tagged with the version, and with "latest" unless it is a pre-release such as 1.2.3-rc.1
       - name: Publish one multi-platform image
         id: image
         run: |

@@ -12,7 +12,7 @@
 
   <groupId>dev.polyqueue</groupId>
   <artifactId>polyqueue-junit</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0-SNAPSHOT</version>
   <name>Polyqueue for JUnit</name>
   <description>One annotation to test applications that use Amazon SQS and SNS, OCI Queue or Alibaba Cloud MNS against Polyqueue</description>
 

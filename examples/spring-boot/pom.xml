@@ -33,7 +33,7 @@
     <dependency>
       <groupId>dev.polyqueue</groupId>
       <artifactId>polyqueue-junit</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>1.0.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
