@@ -30,7 +30,7 @@ start() {
     kill -0 "$server" 2>/dev/null || { cat "$log"; echo 'The server exited before it was ready' >&2; exit 1; }
     sleep 0.2
   done
-  url=$(grep -o 'MNS at http[^,]*' "$log" | cut -d ' ' -f 3)
+  url=$(grep -o 'Endpoint: *http.*' "$log" | awk '{ print $2 }')
 }
 
 stop() {

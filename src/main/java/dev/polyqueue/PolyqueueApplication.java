@@ -29,7 +29,7 @@ public class PolyqueueApplication {
         if (Launcher.isCommand(args)) {
             System.exit(Launcher.run(args));
         }
-        String answer = Usage.answer(args, PolyqueueApplication.class);
+        String answer = Usage.answer(args);
         if (answer != null) {
             System.out.print(answer);
             return;

@@ -24,6 +24,7 @@ import org.springframework.core.env.Environment;
 public final class LifecycleLog implements ApplicationContextInitializer<GenericApplicationContext> {
 
     private static final Logger log = LoggerFactory.getLogger("polyqueue");
+    private static final String NEXT_LINE = System.lineSeparator() + "  ";
 
     private volatile boolean stopping;
 
@@ -41,7 +42,7 @@ public final class LifecycleLog implements ApplicationContextInitializer<Generic
     private void log(ApplicationEvent event, ApplicationContext context) {
         if (event instanceof ApplicationReadyEvent && context instanceof WebServerApplicationContext) {
             log.info(
-                    "Polyqueue {}. Ready in {} s: {}",
+                    "Polyqueue {}. Ready in {} s{}",
                     context.getEnvironment().getProperty("spring.application.version"),
                     secondsSinceStart(),
                     urls(context));
@@ -56,17 +57,18 @@ public final class LifecycleLog implements ApplicationContextInitializer<Generic
         ServerProperties server = context.getBean(ServerProperties.class);
         String url = (Ssl.isEnabled(server.getSsl()) ? "https" : "http") + "://localhost:"
                 + environment.getProperty("local.server.port");
-        StringJoiner urls = new StringJoiner(", ").add("SQS, SNS, OCI Queue and MNS at " + url);
+        StringJoiner lines = new StringJoiner(NEXT_LINE, NEXT_LINE, "").add("Endpoint:   " + url);
         if (context.containsBean("queuesController")) {
-            urls.add("console at " + url + "/console/");
+            lines.add("Console:    " + url + "/console/");
         }
         if (environment.getProperty("springdoc.swagger-ui.enabled", Boolean.class, true)) {
-            urls.add("Swagger UI at " + url + "/swagger-ui.html");
+            lines.add("Swagger UI: " + url + "/swagger-ui.html");
         }
         InetAddress address = server.getAddress();
-        return address != null && address.isLoopbackAddress()
-                ? urls + " (reachable only from this machine; for clients in containers, set SERVER_ADDRESS=0.0.0.0)"
-                : urls.toString();
+        if (address != null && address.isLoopbackAddress()) {
+            lines.add("Only this machine can connect. For containers, set SERVER_ADDRESS=0.0.0.0");
+        }
+        return lines.toString();
     }
 
     /** Measures from the JVM's start, because that is how long the user has waited. */

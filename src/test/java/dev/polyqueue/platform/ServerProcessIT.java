@@ -42,7 +42,12 @@ class ServerProcessIT {
                             "SERVER_ADDRESS=0.0.0.0",
                             "Stopping")
                     .endsWith("Stopped" + System.lineSeparator())
-                    .doesNotContain("WARN", "ERROR");
+                    .doesNotContain("WARN", "ERROR", "ElasticMQ");
+            assertThat(server.logLines())
+                    .containsSequence(
+                            "  Endpoint:   " + server.url(),
+                            "  Console:    " + server.url() + "/console/",
+                            "  Swagger UI: " + server.url() + "/swagger-ui.html");
 
             try (ServerProcess second = server.restart()) {
                 long postgresOfSecond = second.postgresPid();
@@ -116,7 +121,7 @@ class ServerProcessIT {
                     .singleElement()
                     .asString()
                     .endsWith("Cannot start. Unknown setting POLYQUEUE_AWS_REGOIN (environment variable). "
-                            + "Did you mean POLYQUEUE_AWS_REGION? --help lists all settings.");
+                            + "Did you mean POLYQUEUE_AWS_REGION? For all settings, see docs/operations/configuration.md.");
         }
     }
 

@@ -43,7 +43,7 @@ final class GivenSettings {
         for (String argument : arguments) {
             if (!argument.startsWith(OPTION) || argument.equals(OPTION)) {
                 throw new InvalidSettingException("Unknown argument: " + argument
-                        + ". Write settings like --polyqueue.port=9324. --help lists all settings.");
+                        + ". Write settings like --polyqueue.port=9324. " + Usage.ALL_SETTINGS);
             }
             String name = argument.substring(OPTION.length()).split("=", 2)[0];
             refuseUnknown(name, () -> "argument", OPTION);
@@ -69,7 +69,7 @@ final class GivenSettings {
                 refuseNearMiss(name);
                 if (isOurs(name, '_')) {
                     warnings.add("Ignoring the environment variable " + name
-                            + ", which is not a setting. --help lists all settings.");
+                            + ", which is not a setting. " + Usage.ALL_SETTINGS);
                 }
             }
         }
@@ -105,7 +105,7 @@ final class GivenSettings {
 
     private static InvalidSettingException unknown(String name, String origin, String nearest) {
         return new InvalidSettingException("Unknown setting " + name + " (" + origin + "). Did you mean " + nearest
-                + "? --help lists all settings.");
+                + "? " + Usage.ALL_SETTINGS);
     }
 
     private String nearest(String name) {

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -70,12 +69,6 @@ record KnownSetting(String key, RecordComponent component, Parameter parameter) 
             return Kind.MAP;
         }
         return Iterable.class.isAssignableFrom(type()) || type().isArray() ? Kind.LIST : Kind.ONE;
-    }
-
-    /** The default value, or an empty string if there is none. */
-    String defaultValue() {
-        DefaultValue defaultValue = parameter.getAnnotation(DefaultValue.class);
-        return defaultValue == null ? "" : String.join(",", defaultValue.value());
     }
 
     /** The constraints that the value must satisfy. */

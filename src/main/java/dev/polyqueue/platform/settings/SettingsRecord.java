@@ -21,7 +21,7 @@ record SettingsRecord(String prefix, Class<?> type) {
 
     /**
      * Returns the {@code @ConfigurationProperties} records of an application. They are listed in {@value #LIST} beside
-     * its class, because a class path scan would delay the start and {@code --help}.
+     * its class, because a class path scan would delay the start.
      */
     static List<SettingsRecord> of(Class<?> application) {
         try {

@@ -1,5 +1,6 @@
 package dev.polyqueue.platform.settings;
 
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.polyqueue.platform.settings.KnownSetting.Kind;
@@ -118,7 +119,7 @@ final class ConfigurationPage {
                         code(setting.key()),
                         code(setting.variables().findFirst().orElseThrow()),
                         values(setting),
-                        setting.defaultValue().isEmpty() ? "" : code(setting.defaultValue()),
+                        defaultValue(setting).isEmpty() ? "" : code(defaultValue(setting)),
                         meaning(setting))
                 .map(cell -> cell.replace("|", "\\|"))
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
@@ -190,5 +191,11 @@ final class ConfigurationPage {
 
     private static String code(String text) {
         return "`" + text + "`";
+    }
+
+    /** The default value, or an empty string if there is none. */
+    static String defaultValue(KnownSetting setting) {
+        DefaultValue defaultValue = setting.parameter().getAnnotation(DefaultValue.class);
+        return defaultValue == null ? "" : String.join(",", defaultValue.value());
     }
 }

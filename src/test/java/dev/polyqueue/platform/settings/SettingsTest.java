@@ -60,7 +60,7 @@ class SettingsTest {
         assertThatThrownBy(() -> SETTINGS.check(variables(Map.of(variable, "1"))))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("Unknown setting " + variable + " (environment variable). Did you mean " + meant
-                        + "? --help lists all settings.");
+                        + "? For all settings, see docs/operations/configuration.md.");
     }
 
     @ParameterizedTest
@@ -78,7 +78,7 @@ class SettingsTest {
     void anyOtherUnknownVariableIsAWarning(String variable) {
         assertThat(SETTINGS.check(variables(Map.of(variable, "secret", "MY_QUEUE_PORT", "1"))))
                 .containsExactly("Ignoring the environment variable " + variable
-                        + ", which is not a setting. --help lists all settings.");
+                        + ", which is not a setting. For all settings, see docs/operations/configuration.md.");
     }
 
     @ParameterizedTest
@@ -254,8 +254,9 @@ class SettingsTest {
     @Test
     void theDefaultsAreWithinTheirRanges() {
         for (KnownSetting known : all()) {
-            if (!known.constraints().isEmpty() && !known.defaultValue().isEmpty()) {
-                assertThatCode(() -> SETTINGS.check(arguments("--" + known.key() + "=" + known.defaultValue())))
+            String defaultValue = ConfigurationPage.defaultValue(known);
+            if (!known.constraints().isEmpty() && !defaultValue.isEmpty()) {
+                assertThatCode(() -> SETTINGS.check(arguments("--" + known.key() + "=" + defaultValue)))
                         .doesNotThrowAnyException();
             }
         }
@@ -270,12 +271,11 @@ class SettingsTest {
     }
 
     @Test
-    void theUsageTextListsAllSettings() {
-        String text = Usage.text(PolyqueueApplication.class);
-        assertThat(text).contains("POLYQUEUE_SQS_IN_FLIGHT_LIMIT            120000", "POLYQUEUE_OCI_KEYS_0_ID");
+    void theHelpFitsOneScreenAndPointsToAllSettings() {
+        String text = Usage.answer(new String[] {"--help"});
+        assertThat(text.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
         assertThat(text).contains("--polyqueue.queues=", "--polyqueue.keys-file=", "--polyqueue.ephemeral=");
         assertThat(text).contains(ConfigurationPage.FILE.toString());
-        assertThat(all()).allSatisfy(known -> assertThat(known.variables()).anyMatch(text::contains));
         assertThat(text.lines().map(String::strip).filter(line -> line.startsWith("--polyqueue")))
                 .hasSizeGreaterThan(2)
                 .allSatisfy(line -> requireKnownName(arguments(line.split("[ =]")[0] + "=x")));
