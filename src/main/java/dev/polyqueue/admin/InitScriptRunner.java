@@ -79,14 +79,15 @@ class InitScriptRunner implements ApplicationRunner, DisposableBean {
     }
 
     /**
-     * Prints the line that Testcontainers and many scripts wait for in LocalStack's output, unless all output must be
-     * JSON.
+     * Prints the lines that Testcontainers and many scripts wait for in ElasticMQ's and LocalStack's output, unless all
+     * output must be JSON.
      */
     @EventListener
     void announce(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC
                 && !settings.directory().isEmpty()
                 && !context.getEnvironment().containsProperty("logging.structured.format.console")) {
+            System.out.println("For compatibility with ElasticMQ: Started SQS rest server, ElasticMQ server started");
             System.out.println("Ready.");
         }
     }

@@ -99,11 +99,16 @@ class EntryPointIT {
                     .containsSubsequence("1-queues.sh", "SUCCESSFUL", "2-cli.sh", "ERROR", "below.sh", "UNKNOWN");
             assertThat(server.output())
                     .contains("Use the image polyqueue-awscli", "2-cli.sh failed with exit status 127")
-                    .doesNotContain("Ready");
+                    .doesNotContain("Ready", "Started SQS rest server");
 
             write("go", "");
             await().until(() -> server.output().contains("\nReady.\n"));
 
+            assertThat(server.output().lines())
+                    .filteredOn(line -> line.matches(".*ElasticMQ server.*started.*"))
+                    .singleElement()
+                    .asString()
+                    .contains("Started SQS rest server", "compatibility");
             assertThat(directory.resolve("order")).hasContent("boot\nqueues\nfloci\nbelow");
             assertThat(get(additional, "/_localstack/init/ready").body()).contains("\"completed\": true,");
             for (int port : List.of(URI.create(server.url()).getPort(), additional, gateway)) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +51,18 @@ final class AllowedHosts {
             REGION + "\\.mns\\.aliyuncs\\.com",
             "(.+\\.)?localhost\\.localstack\\.cloud"));
 
+    private static final Pattern SQS_SUBDOMAIN = Pattern.compile("sqs\\." + AWS_REGION + "\\.(?<domain>.+)");
+
     private final List<String> names;
+    private final @Nullable String sqsDomain;
     private final CompletableFuture<Set<String>> ownNames = new CompletableFuture<>();
 
-    /** @param names host names, {@code *.example.com} for all subdomains, or {@code *} for all */
-    AllowedHosts(List<String> names) {
+    /**
+     * @param names host names, {@code *.example.com} for all subdomains, or {@code *} for all
+     * @param sqsDomain the configured host that follows {@code sqs.<region>.} in queue URLs, if they have that style
+     */
+    AllowedHosts(List<String> names, @Nullable String sqsDomain) {
+        this.sqsDomain = sqsDomain;
         this.names = names.stream().map(AllowedHosts::checked).toList();
         Thread lookup = new Thread(() -> ownNames.complete(findOwnNames()), "own-names");
         lookup.setDaemon(true);
@@ -102,7 +110,13 @@ final class AllowedHosts {
                 || CONTAINER.matcher(name).matches()
                 || SERVICES.matcher(name).matches()
                 || names.stream().anyMatch(allowed -> matches(allowed, name))
+                || isInSqsDomain(name)
                 || ownNames.getNow(Set.of()).contains(name);
+    }
+
+    private boolean isInSqsDomain(String name) {
+        Matcher subdomain = SQS_SUBDOMAIN.matcher(name);
+        return subdomain.matches() && subdomain.group("domain").equalsIgnoreCase(sqsDomain);
     }
 
     private static boolean matches(String allowed, String name) {

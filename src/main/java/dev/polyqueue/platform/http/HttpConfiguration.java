@@ -6,6 +6,7 @@ import jakarta.servlet.Filter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.http.converter.autoconfigure.ServerHttpMessageConvertersCustomizer;
 import org.springframework.boot.web.server.Ssl;
@@ -57,12 +58,18 @@ class HttpConfiguration {
     private static AllowedHosts allowedHosts(PolyqueueSettings settings, Environment environment) {
         List<String> names = new ArrayList<>(settings.allowedHosts());
         for (String name : List.of("aws", "sns", "oci", "mns")) {
-            String url = environment.getProperty("polyqueue." + name + ".public-base-url");
-            if (url != null) {
-                names.add(url.replaceFirst("^https?://([^/:]+).*", "$1"));
+            String host = publicHost(name, environment);
+            if (host != null) {
+                names.add(host);
             }
         }
-        return new AllowedHosts(names);
+        String urlStyle = environment.getProperty("polyqueue.sqs.url-style", "").strip();
+        return new AllowedHosts(names, urlStyle.equalsIgnoreCase("domain") ? publicHost("aws", environment) : null);
+    }
+
+    private static @Nullable String publicHost(String name, Environment environment) {
+        String url = environment.getProperty("polyqueue." + name + ".public-base-url");
+        return url == null ? null : url.replaceFirst("^https?://([^/:]+).*", "$1");
     }
 
     /**

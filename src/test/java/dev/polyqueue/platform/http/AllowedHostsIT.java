@@ -7,6 +7,8 @@ import dev.polyqueue.api.mns.conformance.Mns;
 import dev.polyqueue.api.oci.conformance.Oci;
 import dev.polyqueue.platform.settings.InvalidSettingException;
 import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.SharedServer;
+import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The names by which the server may be reached. {@link WebPagesIT} tries them in a browser. */
 class AllowedHostsIT {
 
-    private final AllowedHosts hosts = new AllowedHosts(List.of("Queues.example", "*.team.example"));
+    private final AllowedHosts hosts = new AllowedHosts(List.of("Queues.example", "*.team.example"), null);
 
     @ParameterizedTest
     @ValueSource(
@@ -80,12 +82,12 @@ class AllowedHostsIT {
             })
     void otherNamesAreNotAllowed(String host) {
         assertThat(hosts.allow(host)).isFalse();
-        assertThat(new AllowedHosts(List.of("*")).allow(host)).isTrue();
+        assertThat(new AllowedHosts(List.of("*"), null).allow(host)).isTrue();
     }
 
     @Test
     void anEntryWithAPortIsRefused() {
-        assertThatThrownBy(() -> new AllowedHosts(List.of("queues.example:443")))
+        assertThatThrownBy(() -> new AllowedHosts(List.of("queues.example:443"), null))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("without a port, but contains \"queues.example:443\"");
     }
@@ -145,6 +147,35 @@ class AllowedHostsIT {
         assertThat(get("/?Action=ListQueues", "Host", host).statusCode()).isEqualTo(status);
     }
 
+    @Test
+    @Slow
+    void inTheDomainStyleTheHostsInQueueUrlsAreAllowed() {
+        try (TestServer server = TestServer.start(
+                "polyqueue.sqs.url-style=DOMAIN", "polyqueue.aws.public-base-url=http://localstack:4566")) {
+            assertThat(get(server, "/?Action=CreateQueue&QueueName=orders", "Host", "localhost").body())
+                    .contains("<QueueUrl>http://sqs.us-east-1.localstack:4566/000000000000/orders<");
+            String send = "/000000000000/orders?Action=SendMessage&MessageBody=Hello";
+            assertThat(get(server, send, "Host", "sqs.us-east-1.localstack:4566").body()).contains("<MessageId>");
+
+            assertThat(List.of("sqs.us-gov-west-1.localstack", "SQS.eu-west-1.LocalStack.:4566"))
+                    .allMatch(host -> status(server, host) == 200);
+            assertThat(List.of(
+                            "sqs.elsewhere.localstack",
+                            "www.us-east-1.localstack",
+                            "a.sqs.us-east-1.localstack",
+                            "sqs.us-east-1.elsewhere.localstack",
+                            "sqs.us-east-1.localstack.example",
+                            "sqs.us-east-1.dev"))
+                    .allMatch(host -> status(server, host) == 403);
+        }
+    }
+
+    @Test
+    void inOtherStylesOnlyTheBaseUrlsOwnHostIsAllowed() {
+        assertThat(status(SharedServer.STRICT.get(), "q.example")).isEqualTo(200);
+        assertThat(status(SharedServer.STRICT.get(), "sqs.us-east-1.q.example")).isEqualTo(403);
+    }
+
     /** Alibaba's Node SDK builds the host from whatever it is given as the account. */
     @Test
     void theAccountInAnMnsHostNeedNotBeDigits() {
@@ -181,6 +212,14 @@ class AllowedHostsIT {
     }
 
     private static HttpResponse<String> get(String path, String... headers) {
-        return Http.send(Http.request(TestServer.shared().url() + path).headers(headers));
+        return get(TestServer.shared(), path, headers);
+    }
+
+    private static HttpResponse<String> get(TestServer server, String path, String... headers) {
+        return Http.send(Http.request(server.url() + path).headers(headers));
+    }
+
+    private static int status(TestServer server, String host) {
+        return get(server, "/?Action=ListQueues", "Host", host).statusCode();
     }
 }

@@ -38,7 +38,7 @@ public final class TestExchange {
         ClientLimits limits = ClientLimits.of(new ConnectionLimits(100), Duration.ofMinutes(1), budget);
         return new ApiRequest(
                 new Exchange(request, new MockHttpServletResponse(), limits, null),
-                new CrossSiteGuard(new AllowedHosts(List.of("queues.example")), false),
+                new CrossSiteGuard(new AllowedHosts(List.of("queues.example"), null), false),
                 trustsProxy);
     }
 
