@@ -21,6 +21,7 @@ COPY openapi openapi
 COPY src/main src/main
 # Fixed file dates keep a layer identical until its content changes
 RUN $BUILD && java -Djarmode=tools -jar target/polyqueue.jar extract --layers --destination layers \
+    && install -m 644 target/classes/META-INF/LICENSE target/classes/META-INF/THIRD-PARTY-NOTICES.txt layers/application \
     && find layers -exec touch -d 2026-01-01T00:00:00Z {} +
 
 # Java 25 needs a third less processor time per request than 17.

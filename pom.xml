@@ -239,7 +239,7 @@
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
-      <version>1.84</version>
+      <version>1.87</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -917,6 +917,26 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Lists the Java libraries and their licenses, for scripts/notices.sh -->
+    <profile>
+      <id>notices</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <version>2.7.0</version>
+            <configuration>
+              <fileTemplate>${project.basedir}/scripts/release/notices.ftl</fileTemplate>
+              <!-- native code and the console's libraries are listed by hand -->
+              <excludedGroups>io.zonky.test.postgres|software.amazon.cryptools|org.webjars.npm</excludedGroups>
+              <failOnMissing>true</failOnMissing>
+              <force>true</force>
+            </configuration>
           </plugin>
         </plugins>
       </build>

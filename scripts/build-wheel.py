@@ -44,6 +44,7 @@ files = {
     if file.is_file() and "__pycache__" not in file.parts
 }
 files |= {f"{stem}.dist-info/{name}": "\n".join([*lines, ""]).encode() for name, lines in metadata.items()}
+files |= {f"{stem}.dist-info/{name}": (source / name).read_bytes() for name in project["license-files"]}
 
 name = f"{stem}-py3-none-any.whl"
 with zipfile.ZipFile(output / name, "w", zipfile.ZIP_DEFLATED) as wheel:

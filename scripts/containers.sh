@@ -126,6 +126,15 @@ properties() {
   [[ -n $(label description) && -n $(label source) && -n $(label revision) ]]
 }
 
+notices() {
+  local image file
+  for image in polyqueue polyqueue-awscli; do
+    for file in LICENSE src/main/resources/META-INF/THIRD-PARTY-NOTICES.txt; do
+      docker run --rm --entrypoint cat "$image" "/opt/polyqueue/${file##*/}" | cmp - "$file"
+    done
+  done
+}
+
 # With AOTMode=on, Java exits if the cache does not fit. A server that finds no programs beside its jar unpacks them to
 # data/bin
 training() {
@@ -143,6 +152,7 @@ check_builder() {
   check "$1: the image with the AWS CLI is built" build --target awscli --tag polyqueue-awscli
   check "$1: the default image is built" build --tag polyqueue
   check "$1: its user, signal, health check and labels are correct" properties
+  check "$1: both images have the license and the third-party notices" notices
   check "$1: it starts with the AOT cache and the PostgreSQL programs from the training run, and contains no database" training
   check "$1: the build uses the mirror in .mvn/settings.xml" mirror
   check "$1: the image contains nothing from that file" no_secret

@@ -28,6 +28,10 @@ sed -i.old "s|<version>$version-SNAPSHOT<|<version>$version<|" pom.xml clients/j
 sed -i.old "s|](\.\./\.\./|]($repository/blob/v$version/|g" clients/{node,python}/README.md
 rm clients/{node,python}/README.md.old
 
+notices=src/main/resources/META-INF/THIRD-PARTY-NOTICES.txt
+scripts/notices.sh
+diff "$checkout/$notices" "$notices" || { echo 'The third-party notices are out of date. Run scripts/notices.sh.' >&2; exit 1; }
+
 jars='{}'
 compiled=false
 for entry in "${platforms[@]}"; do
@@ -63,6 +67,7 @@ mvn -q -B -P release -Drepository.url="$repository" -f clients/java package
 artifact=$out/maven/dev/polyqueue/polyqueue-junit/$version
 mkdir -p "$artifact"
 cp "clients/java/target/polyqueue-junit-$version"{,-sources,-javadoc}.jar "$artifact"
+jar uf "$artifact/polyqueue-junit-$version-javadoc.jar" -C clients/java/src/main/resources META-INF/LICENSE
 cp clients/java/target/.flattened-pom.xml "$artifact/polyqueue-junit-$version.pom"
 
 (

@@ -46,6 +46,10 @@ stand_ins=$!
 read -r -t 60 url < address
 export POLYQUEUE_EPHEMERAL=true
 
+notices() {
+  python3 "$here/check-notices.py" "$release"
+}
+
 publish_on_central() {
   export CENTRAL_URL=$url/central CENTRAL_USERNAME=rehearsal CENTRAL_PASSWORD=rehearsal GPG_PASSPHRASE=rehearsal GPG_KEY
   local gpg=(gpg --quiet --batch --pinentry-mode loopback --passphrase "$GPG_PASSPHRASE") signature
@@ -109,6 +113,7 @@ with_node() {
   grep -qx '# pass 1' node.output
 }
 
+check 'every archive has the license, and the third-party notices name every bundled library' notices
 check 'the Maven files are signed and published to the Maven Central stand-in' publish_on_central
 check 'the other files are published to the npm, PyPI and download page stand-ins' publish_the_rest
 {

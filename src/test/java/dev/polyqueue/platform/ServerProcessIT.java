@@ -120,8 +120,9 @@ class ServerProcessIT {
             assertThat(server.logLines())
                     .singleElement()
                     .asString()
-                    .endsWith("Cannot start. Unknown setting POLYQUEUE_AWS_REGOIN (environment variable). "
-                            + "Did you mean POLYQUEUE_AWS_REGION? For all settings, see docs/operations/configuration.md.");
+                    .endsWith(
+                            "Cannot start. Unknown setting POLYQUEUE_AWS_REGOIN (environment variable). "
+                                    + "Did you mean POLYQUEUE_AWS_REGION? For all settings, see docs/operations/configuration.md.");
         }
     }
 

@@ -68,8 +68,8 @@ final class GivenSettings {
                     && known.get().stream().noneMatch(setting -> setting.matchesVariable(name))) {
                 refuseNearMiss(name);
                 if (isOurs(name, '_')) {
-                    warnings.add("Ignoring the environment variable " + name
-                            + ", which is not a setting. " + Usage.ALL_SETTINGS);
+                    warnings.add("Ignoring the environment variable " + name + ", which is not a setting. "
+                            + Usage.ALL_SETTINGS);
                 }
             }
         }
@@ -104,8 +104,8 @@ final class GivenSettings {
     }
 
     private static InvalidSettingException unknown(String name, String origin, String nearest) {
-        return new InvalidSettingException("Unknown setting " + name + " (" + origin + "). Did you mean " + nearest
-                + "? " + Usage.ALL_SETTINGS);
+        return new InvalidSettingException(
+                "Unknown setting " + name + " (" + origin + "). Did you mean " + nearest + "? " + Usage.ALL_SETTINGS);
     }
 
     private String nearest(String name) {

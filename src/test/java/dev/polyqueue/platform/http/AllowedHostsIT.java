@@ -152,10 +152,13 @@ class AllowedHostsIT {
     void inTheDomainStyleTheHostsInQueueUrlsAreAllowed() {
         try (TestServer server = TestServer.start(
                 "polyqueue.sqs.url-style=DOMAIN", "polyqueue.aws.public-base-url=http://localstack:4566")) {
-            assertThat(get(server, "/?Action=CreateQueue&QueueName=orders", "Host", "localhost").body())
+            assertThat(get(server, "/?Action=CreateQueue&QueueName=orders", "Host", "localhost")
+                            .body())
                     .contains("<QueueUrl>http://sqs.us-east-1.localstack:4566/000000000000/orders<");
             String send = "/000000000000/orders?Action=SendMessage&MessageBody=Hello";
-            assertThat(get(server, send, "Host", "sqs.us-east-1.localstack:4566").body()).contains("<MessageId>");
+            assertThat(get(server, send, "Host", "sqs.us-east-1.localstack:4566")
+                            .body())
+                    .contains("<MessageId>");
 
             assertThat(List.of("sqs.us-gov-west-1.localstack", "SQS.eu-west-1.LocalStack.:4566"))
                     .allMatch(host -> status(server, host) == 200);
