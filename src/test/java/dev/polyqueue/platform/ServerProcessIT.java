@@ -43,7 +43,7 @@ class ServerProcessIT {
                             "Stopping")
                     .endsWith("Stopped" + System.lineSeparator())
                     .doesNotContain("WARN", "ERROR", "ElasticMQ");
-            assertThat(server.logLines())
+            assertThat(server.output().lines())
                     .containsSequence(
                             "  Endpoint:   " + server.url(),
                             "  Console:    " + server.url() + "/console/",
