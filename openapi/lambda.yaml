@@ -25,7 +25,8 @@ servers:
   - url: ..
     description: The server that served this page
 x-placeholders:
-  uuid-of-a-mapping: {operation: CreateEventSourceMapping, pointer: /UUID}
+  uuid-of-a-mapping:
+    - {operation: CreateEventSourceMapping, pointer: /UUID}
 security:
   - {}
   - signature: []

@@ -3,8 +3,8 @@ openapi: 3.1.0
 info:
   title: Polyqueue as Alibaba Cloud MNS
   description: |
-    You can run the examples from top to bottom. Swagger UI replaces placeholders such as
-    `1-receipt-handle-of-a-message` with the handles from earlier responses, unless you type your own values.
+    You can run the examples from top to bottom. Swagger UI replaces the placeholder
+    `1-receipt-handle-of-a-message` with the latest receipt handle, unless you type your own.
 
     * **Keys** are checked only if the server has any configured. In that case, every request needs a signature and a
       date.
@@ -124,9 +124,11 @@ paths:
               $ref: "#/components/schemas/QueueAttributes"
             examples:
               plain:
-                summary: With defaults
+                summary: With ten minutes to delete a received message
                 value: |
-                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1"/>
+                  <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
+                    <VisibilityTimeout>600</VisibilityTimeout>
+                  </Queue>
                 x-status: 201
               defaults:
                 summary: "The same queue, with every attribute specified"
@@ -135,7 +137,7 @@ paths:
                     <DelaySeconds>0</DelaySeconds>
                     <MaximumMessageSize>65536</MaximumMessageSize>
                     <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-                    <VisibilityTimeout>30</VisibilityTimeout>
+                    <VisibilityTimeout>600</VisibilityTimeout>
                     <PollingWaitSeconds>0</PollingWaitSeconds>
                     <LoggingEnabled>False</LoggingEnabled>
                   </Queue>
@@ -227,7 +229,7 @@ paths:
               $ref: "#/components/schemas/QueueAttributes"
             examples:
               visibility:
-                summary: "Long polling, and a ten-minute visibility timeout so that you have time to copy a receipt handle"
+                summary: "Long polling, and a ten-minute visibility timeout"
                 value: |
                   <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
                     <VisibilityTimeout>600</VisibilityTimeout>
@@ -579,7 +581,7 @@ paths:
         required: true
         schema:
           type: string
-        example: 1-its-next-receipt-handle
+        example: 1-receipt-handle-of-a-message
       - $ref: "#/components/parameters/Version"
       - $ref: "#/components/parameters/Date"
       responses:
@@ -857,7 +859,7 @@ paths:
                     <MessageId>0123456789ABCDEF0123456789ABCDEF</MessageId>
                     <MessageBodyMD5>8B1A9953C4611296A827ABF8C47804D7</MessageBodyMD5>
                     <MessageBody>Hello</MessageBody>
-                    <ReceiptHandle>1-receipt-handle-of-another-message</ReceiptHandle>
+                    <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
                     <EnqueueTime>1767323045678</EnqueueTime>
                     <FirstDequeueTime>1767323046678</FirstDequeueTime>
                     <NextVisibleTime>1767323646678</NextVisibleTime>
@@ -898,12 +900,11 @@ paths:
             schema:
               $ref: "#/components/schemas/BatchDeleteMessageRequest"
             examples:
-              two:
-                summary: Two messages
+              received:
+                summary: A received message. You can list up to 16
                 value: |
                   <ReceiptHandles xmlns="http://mns.aliyuncs.com/doc/v1">
-                    <ReceiptHandle>1-receipt-handle-of-another-message</ReceiptHandle>
-                    <ReceiptHandle>1-receipt-handle-of-a-third-message</ReceiptHandle>
+                    <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
                   </ReceiptHandles>
                 x-status: 204
               refused-handle:
@@ -3138,7 +3139,7 @@ components:
               <Error>
                 <ErrorCode>MessageNotExist</ErrorCode>
                 <ErrorMessage>Message not exist.</ErrorMessage>
-                <ReceiptHandle>1-receipt-handle-of-a-third-message</ReceiptHandle>
+                <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
               </Error>
             </Errors>
     NoTopic:
@@ -3412,14 +3413,9 @@ x-operation-order:
 - DeleteQueue
 x-placeholders:
   "1-receipt-handle-of-a-message":
-    operation: ReceiveMessage
+  - operation: ReceiveMessage
     pointer: /ReceiptHandle
-  "1-its-next-receipt-handle":
-    operation: ChangeMessageVisibility
-    pointer: /ReceiptHandle
-  "1-receipt-handle-of-another-message":
-    operation: BatchReceiveMessage
+  - operation: BatchReceiveMessage
     pointer: /Message/0/ReceiptHandle
-  "1-receipt-handle-of-a-third-message":
-    operation: BatchReceiveMessage
-    pointer: /Message/1/ReceiptHandle
+  - operation: ChangeMessageVisibility
+    pointer: /ReceiptHandle

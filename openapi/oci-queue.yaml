@@ -2858,21 +2858,23 @@ x-operation-order:
 - DeleteQueue
 x-placeholders:
   ocid1.queue.oc1.local.aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa:
-    operation: CreateQueue
+  - operation: CreateQueue
     header: opc-work-request-id
     lookup: GetWorkRequest
     pointer: /resources/0/identifier
   ocid1.queueconsumergroup.oc1.local.bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb:
-    operation: CreateConsumerGroup
+  - operation: CreateConsumerGroup
     header: opc-work-request-id
     lookup: GetWorkRequest
     pointer: /resources/0/identifier
   ocid1.queueworkrequest.oc1.local.cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc:
-    operation: CreateQueue
+  - operation: CreateQueue
     header: opc-work-request-id
   receipt-of-a-message:
-    operation: GetMessages
+  - operation: GetMessages
     pointer: /messages/0/receipt
   receipt-of-another-message:
-    operation: GetMessages
+  - operation: GetMessages
     pointer: /messages/1/receipt
+  - operation: GetMessages
+    pointer: /messages/0/receipt

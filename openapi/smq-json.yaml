@@ -6,8 +6,8 @@ info:
     This API cannot create queues or topics. First run *CreateQueue*, *SetQueueAttributes* and *CreateTopic* in the
     *Alibaba Cloud MNS* document. Both APIs share the same queues, topics and messages.
 
-    Then you can run the examples from top to bottom. Swagger UI replaces placeholders such as
-    `2-receipt-handle-of-a-message` with the handles from earlier responses, unless you type your own values.
+    Then you can run the examples from top to bottom. Swagger UI replaces the placeholder
+    `2-receipt-handle-of-a-message` with the latest receipt handle, unless you type your own.
 
     * **Keys, accounts and regions** work as in the XML API.
     * **Requests** are parsed as JSON regardless of their content type. Unknown fields are ignored, and null counts as
@@ -252,7 +252,7 @@ paths:
         required: true
         schema:
           type: string
-        example: 2-its-next-receipt-handle
+        example: 2-receipt-handle-of-a-message
       - $ref: "#/components/parameters/Version"
       - $ref: "#/components/parameters/Date"
       responses:
@@ -511,7 +511,7 @@ paths:
                 - MessageId: 0123456789ABCDEF0123456789ABCDEF
                   MessageBodyMD5: 8B1A9953C4611296A827ABF8C47804D7
                   MessageBody: Hello
-                  ReceiptHandle: 2-receipt-handle-of-another-message
+                  ReceiptHandle: 2-receipt-handle-of-a-message
                   EnqueueTime: 1767323045678
                   FirstDequeueTime: 1767323046678
                   NextVisibleTime: 1767323646678
@@ -550,12 +550,11 @@ paths:
             schema:
               $ref: "#/components/schemas/JsonBatchDeleteRequest"
             examples:
-              two:
-                summary: Two messages
+              received:
+                summary: A received message. You can list up to 16
                 value:
                   ReceiptHandles:
-                  - 2-receipt-handle-of-another-message
-                  - 2-receipt-handle-of-a-third-message
+                  - 2-receipt-handle-of-a-message
                 x-status: 204
               refused-handle:
                 summary: "Refused: invalid handle"
@@ -1145,7 +1144,7 @@ components:
             Errors:
             - ErrorCode: MessageNotExist
               ErrorMessage: Message not exist.
-              ReceiptHandle: 2-receipt-handle-of-a-third-message
+              ReceiptHandle: 2-receipt-handle-of-a-message
     NoTopic:
       description: The topic does not exist
       headers:
@@ -1301,14 +1300,9 @@ x-operation-order:
 - PublishMessage
 x-placeholders:
   "2-receipt-handle-of-a-message":
-    operation: ReceiveMessage
+  - operation: ReceiveMessage
     pointer: /ReceiptHandle
-  "2-its-next-receipt-handle":
-    operation: ChangeMessageVisibility
-    pointer: /ReceiptHandle
-  "2-receipt-handle-of-another-message":
-    operation: BatchReceiveMessage
+  - operation: BatchReceiveMessage
     pointer: /Messages/0/ReceiptHandle
-  "2-receipt-handle-of-a-third-message":
-    operation: BatchReceiveMessage
-    pointer: /Messages/1/ReceiptHandle
+  - operation: ChangeMessageVisibility
+    pointer: /ReceiptHandle

@@ -27,8 +27,10 @@ servers:
   - url: ..
     description: The server that served this page
 x-placeholders:
-  arn-of-a-subscription: {operation: Subscribe, pointer: /SubscribeResult/SubscriptionArn}
-  arn-of-a-confirmed-subscription: {operation: ConfirmSubscription, pointer: /ConfirmSubscriptionResult/SubscriptionArn}
+  arn-of-a-subscription:
+    - {operation: Subscribe, pointer: /SubscribeResult/SubscriptionArn}
+  arn-of-a-confirmed-subscription:
+    - {operation: ConfirmSubscription, pointer: /ConfirmSubscriptionResult/SubscriptionArn}
 security:
   - {}
   - signature: []

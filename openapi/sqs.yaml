@@ -27,9 +27,13 @@ servers:
   - url: ..
     description: The server that served this page
 x-placeholders:
-  receipt-handle-of-a-message: {operation: ReceiveMessage, pointer: /Messages/0/ReceiptHandle}
-  receipt-handle-of-another-message: {operation: ReceiveMessage, pointer: /Messages/1/ReceiptHandle}
-  handle-of-a-move-task: {operation: StartMessageMoveTask, pointer: /TaskHandle}
+  receipt-handle-of-a-message:
+    - {operation: ReceiveMessage, pointer: /Messages/0/ReceiptHandle}
+  receipt-handle-of-another-message:
+    - {operation: ReceiveMessage, pointer: /Messages/1/ReceiptHandle}
+    - {operation: ReceiveMessage, pointer: /Messages/0/ReceiptHandle}
+  handle-of-a-move-task:
+    - {operation: StartMessageMoveTask, pointer: /TaskHandle}
 security:
   - {}
   - signature: []

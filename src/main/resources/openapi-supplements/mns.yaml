@@ -8,8 +8,8 @@ info:
   version: '2015-06-06'
   summary: All 28 MNS operations, and related endpoints. Alibaba Cloud now calls the service Simple Message Queue.
   description: |
-    You can run the examples from top to bottom. Swagger UI replaces placeholders such as
-    `1-receipt-handle-of-a-message` with the handles from earlier responses, unless you type your own values.
+    You can run the examples from top to bottom. Swagger UI replaces the placeholder
+    `1-receipt-handle-of-a-message` with the latest receipt handle, unless you type your own.
 
     * **Keys** are checked only if the server has any configured. In that case, every request needs a signature and a
       date.
@@ -28,10 +28,10 @@ externalDocs:
   description: Alibaba Cloud's MNS developer reference
   url: https://www.alibabacloud.com/help/en/mns/developer-reference/request-protocol-description
 x-placeholders:
-  1-receipt-handle-of-a-message: {operation: ReceiveMessage, pointer: /ReceiptHandle}
-  1-its-next-receipt-handle: {operation: ChangeMessageVisibility, pointer: /ReceiptHandle}
-  1-receipt-handle-of-another-message: {operation: BatchReceiveMessage, pointer: /Message/0/ReceiptHandle}
-  1-receipt-handle-of-a-third-message: {operation: BatchReceiveMessage, pointer: /Message/1/ReceiptHandle}
+  1-receipt-handle-of-a-message:
+    - {operation: ReceiveMessage, pointer: /ReceiptHandle}
+    - {operation: BatchReceiveMessage, pointer: /Message/0/ReceiptHandle}
+    - {operation: ChangeMessageVisibility, pointer: /ReceiptHandle}
 security:
   - {}
   - signature: []
@@ -73,10 +73,12 @@ operations:
       Content-MD5: {$ref: '#/components/parameters/ContentMd5'}
     examples:
       plain:
-        summary: With defaults
+        summary: With ten minutes to delete a received message
         x-status: 201
         value: |
-          <Queue xmlns="http://mns.aliyuncs.com/doc/v1"/>
+          <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
+            <VisibilityTimeout>600</VisibilityTimeout>
+          </Queue>
       defaults:
         summary: The same queue, with every attribute specified
         x-status: 204
@@ -85,7 +87,7 @@ operations:
             <DelaySeconds>0</DelaySeconds>
             <MaximumMessageSize>65536</MaximumMessageSize>
             <MessageRetentionPeriod>345600</MessageRetentionPeriod>
-            <VisibilityTimeout>30</VisibilityTimeout>
+            <VisibilityTimeout>600</VisibilityTimeout>
             <PollingWaitSeconds>0</PollingWaitSeconds>
             <LoggingEnabled>False</LoggingEnabled>
           </Queue>
@@ -156,7 +158,7 @@ operations:
       Content-MD5: {$ref: '#/components/parameters/ContentMd5'}
     examples:
       visibility:
-        summary: Long polling, and a ten-minute visibility timeout so that you have time to copy a receipt handle
+        summary: Long polling, and a ten-minute visibility timeout
         x-status: 204
         value: |
           <Queue xmlns="http://mns.aliyuncs.com/doc/v1">
@@ -325,7 +327,7 @@ operations:
 
   DeleteMessage:
     parameters:
-      ReceiptHandle: {example: 1-its-next-receipt-handle}
+      ReceiptHandle: {example: 1-receipt-handle-of-a-message}
     responses:
       '204': {$ref: '#/components/responses/NoContent'}
       '400': {$ref: '#/components/responses/BadHandleRequest'}
@@ -483,7 +485,7 @@ operations:
                   <MessageId>0123456789ABCDEF0123456789ABCDEF</MessageId>
                   <MessageBodyMD5>8B1A9953C4611296A827ABF8C47804D7</MessageBodyMD5>
                   <MessageBody>Hello</MessageBody>
-                  <ReceiptHandle>1-receipt-handle-of-another-message</ReceiptHandle>
+                  <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
                   <EnqueueTime>1767323045678</EnqueueTime>
                   <FirstDequeueTime>1767323046678</FirstDequeueTime>
                   <NextVisibleTime>1767323646678</NextVisibleTime>
@@ -503,13 +505,12 @@ operations:
         example: orders
       Content-MD5: {$ref: '#/components/parameters/ContentMd5'}
     examples:
-      two:
-        summary: Two messages
+      received:
+        summary: A received message. You can list up to 16
         x-status: 204
         value: |
           <ReceiptHandles xmlns="http://mns.aliyuncs.com/doc/v1">
-            <ReceiptHandle>1-receipt-handle-of-another-message</ReceiptHandle>
-            <ReceiptHandle>1-receipt-handle-of-a-third-message</ReceiptHandle>
+            <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
           </ReceiptHandles>
       refused-handle:
         summary: 'Refused: invalid handle'
@@ -1408,7 +1409,7 @@ components:
               <Error>
                 <ErrorCode>MessageNotExist</ErrorCode>
                 <ErrorMessage>Message not exist.</ErrorMessage>
-                <ReceiptHandle>1-receipt-handle-of-a-third-message</ReceiptHandle>
+                <ReceiptHandle>1-receipt-handle-of-a-message</ReceiptHandle>
               </Error>
             </Errors>
     NoTopic:

@@ -8,8 +8,8 @@ info:
     This API cannot create queues or topics. First run *CreateQueue*, *SetQueueAttributes* and *CreateTopic* in the
     *Alibaba Cloud MNS* document. Both APIs share the same queues, topics and messages.
 
-    Then you can run the examples from top to bottom. Swagger UI replaces placeholders such as
-    `2-receipt-handle-of-a-message` with the handles from earlier responses, unless you type your own values.
+    Then you can run the examples from top to bottom. Swagger UI replaces the placeholder
+    `2-receipt-handle-of-a-message` with the latest receipt handle, unless you type your own.
 
     * **Keys, accounts and regions** work as in the XML API.
     * **Requests** are parsed as JSON regardless of their content type. Unknown fields are ignored, and null counts as
@@ -24,10 +24,10 @@ externalDocs:
   description: Alibaba Cloud's Go SDK for this API (we found no published reference)
   url: https://github.com/alibabacloud-go/smqproxy-20260409
 x-placeholders:
-  2-receipt-handle-of-a-message: {operation: ReceiveMessage, pointer: /ReceiptHandle}
-  2-its-next-receipt-handle: {operation: ChangeMessageVisibility, pointer: /ReceiptHandle}
-  2-receipt-handle-of-another-message: {operation: BatchReceiveMessage, pointer: /Messages/0/ReceiptHandle}
-  2-receipt-handle-of-a-third-message: {operation: BatchReceiveMessage, pointer: /Messages/1/ReceiptHandle}
+  2-receipt-handle-of-a-message:
+    - {operation: ReceiveMessage, pointer: /ReceiptHandle}
+    - {operation: BatchReceiveMessage, pointer: /Messages/0/ReceiptHandle}
+    - {operation: ChangeMessageVisibility, pointer: /ReceiptHandle}
 security:
   - {}
   - signature: []
@@ -134,7 +134,7 @@ operations:
 
   DeleteMessage:
     parameters:
-      ReceiptHandle: {example: 2-its-next-receipt-handle}
+      ReceiptHandle: {example: 2-receipt-handle-of-a-message}
     responses:
       '204': {$ref: '#/components/responses/NoContent'}
       '400': {$ref: '#/components/responses/BadHandleRequest'}
@@ -260,7 +260,7 @@ operations:
                 - MessageId: 0123456789ABCDEF0123456789ABCDEF
                   MessageBodyMD5: 8B1A9953C4611296A827ABF8C47804D7
                   MessageBody: Hello
-                  ReceiptHandle: 2-receipt-handle-of-another-message
+                  ReceiptHandle: 2-receipt-handle-of-a-message
                   EnqueueTime: 1767323045678
                   FirstDequeueTime: 1767323046678
                   NextVisibleTime: 1767323646678
@@ -276,11 +276,11 @@ operations:
         example: orders
       Content-MD5: {$ref: '#/components/parameters/ContentMd5'}
     examples:
-      two:
-        summary: Two messages
+      received:
+        summary: A received message. You can list up to 16
         x-status: 204
         value:
-          ReceiptHandles: [2-receipt-handle-of-another-message, 2-receipt-handle-of-a-third-message]
+          ReceiptHandles: [2-receipt-handle-of-a-message]
       refused-handle:
         summary: 'Refused: invalid handle'
         x-status: 404
@@ -508,7 +508,7 @@ components:
             RequestId: 565C6D3F3035302D8A8B4567
             HostId: http://localhost:9324
             Errors:
-              - {ErrorCode: MessageNotExist, ErrorMessage: Message not exist., ReceiptHandle: 2-receipt-handle-of-a-third-message}
+              - {ErrorCode: MessageNotExist, ErrorMessage: Message not exist., ReceiptHandle: 2-receipt-handle-of-a-message}
     NoTopic:
       description: The topic does not exist
       headers:

@@ -27,12 +27,13 @@ function rank(item) {
   return index < 0 ? order.length : index;
 }
 
-/** The document's placeholders, each with its source and latest value. Values survive a reload, as queues do. */
+/** The document's placeholders, each with its sources and latest value. Values survive a reload, as queues do. */
 function placeholders() {
-  return Object.entries(field('x-placeholders') ?? {}).map(([name, source]) => ({
-    ...source,
+  return Object.entries(field('x-placeholders') ?? {}).map(([name, sources]) => ({
     name,
+    sources,
     value: sessionStorage.getItem(name),
+    origin: sessionStorage.getItem(`${name} origin`),
   }));
 }
 
@@ -63,8 +64,9 @@ function placeholderPlugin() {
           // The response is shown last, so the next operation can rely on its values
           setResponse: (show, system) => async (path, method, response) => {
             const id = system.specSelectors.specJson().getIn(['paths', path, method, 'operationId']);
-            const provided = placeholders().filter(({ operation }) => response.ok && operation === id);
-            await Promise.allSettled(provided.map((placeholder) => remember(placeholder, response)));
+            if (response.ok) {
+              await Promise.allSettled(placeholders().map((placeholder) => remember(placeholder, id, response)));
+            }
             show(path, method, response);
           },
         },
@@ -74,15 +76,20 @@ function placeholderPlugin() {
 }
 
 /** Keeps the previous value if the response has none, as when a receive returns no messages. */
-async function remember({ name, header, lookup, pointer }, response) {
-  const value = lookup
-    ? valueAt(pointer, await lookUp(lookup, response.headers[header]))
-    : header
-      ? response.headers[header]
-      : valueAt(pointer, response.text);
+async function remember({ name, sources }, operation, response) {
+  const values = sources.filter((source) => source.operation === operation).map((source) => read(source, response));
+  const value = (await Promise.all(values)).find(Boolean);
   if (value) {
     sessionStorage.setItem(name, value);
+    sessionStorage.setItem(`${name} origin`, operation);
   }
+}
+
+async function read({ header, lookup, pointer }, response) {
+  if (lookup) {
+    return valueAt(pointer, await lookUp(lookup, response.headers[header]));
+  }
+  return header ? response.headers[header] : valueAt(pointer, response.text);
 }
 
 /** Calls a GET operation that has one path parameter, and returns the response's body. */
@@ -115,14 +122,14 @@ function notes({ React: { createElement }, specSelectors, oas3Selectors }, [path
   const code = (text) => createElement('code', { style: { overflowWrap: 'anywhere' } }, text);
   return placeholders()
     .filter(({ name }) => form.includes(name))
-    .map(({ name, operation, value }) =>
+    .map(({ name, sources: [{ operation }], value, origin }) =>
       createElement(
         'p',
         { key: name, className: 'placeholders', style: { margin: '8px 20px' } },
         code(name),
         value ? ' will be replaced with ' : ` is a placeholder. Run ${operation} first, or type your own value.`,
         value && code(value),
-        value && ` from ${operation}.`,
+        value && ` from ${origin}.`,
       ),
     );
 }

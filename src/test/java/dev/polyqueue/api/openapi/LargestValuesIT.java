@@ -74,7 +74,7 @@ class LargestValuesIT {
     private static final Set<String> RECEIVES = Set.of("ReceiveMessage", "BatchReceiveMessage", "GetMessages");
 
     /**
-     * Their examples need a task that runs only for some seconds, or a second handle that a large variant would use up.
+     * Their examples need a task that runs only for some seconds, or a receipt handle that must still be unused.
      */
     private static final Set<String> FRAGILE =
             Set.of("ListMessageMoveTasks", "CancelMessageMoveTask", "BatchDeleteMessage");

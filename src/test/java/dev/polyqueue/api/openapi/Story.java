@@ -1,5 +1,6 @@
 package dev.polyqueue.api.openapi;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -13,6 +14,9 @@ class Story {
     final Caller caller;
 
     private final Map<String, String> known = new LinkedHashMap<>();
+
+    /** The operation that provided each value. Its later examples may use other queues, so they don't replace it. */
+    private final Map<String, String> origins = new HashMap<>();
 
     Story(Caller caller) {
         this.caller = caller;
@@ -33,11 +37,15 @@ class Story {
 
     /** Called with the response to every example that the server must accept. */
     void learnFrom(Operation operation, Operation.Example example, Answer answer) {
-        operation.document().placeholders().forEachEntry((placeholder, source) -> {
-            if (source.get("operation").stringValue().equals(operation.id())) {
-                String value = valueOf(source, operation, answer);
-                if (!value.isEmpty()) {
-                    know(placeholder, value);
+        operation.document().placeholders().forEachEntry((placeholder, sources) -> {
+            for (JsonNode source : sources) {
+                String origin = source.get("operation").stringValue();
+                if (origin.equals(operation.id()) && !origin.equals(origins.get(placeholder))) {
+                    String value = valueOf(source, operation, answer);
+                    if (!value.isEmpty()) {
+                        known.put(placeholder, value);
+                        origins.put(placeholder, origin);
+                    }
                 }
             }
         });

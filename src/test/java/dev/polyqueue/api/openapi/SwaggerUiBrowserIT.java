@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.polyqueue.api.mns.MnsSettings;
 import dev.polyqueue.engine.time.ClockRegistry;
 import dev.polyqueue.testing.Browser;
+import dev.polyqueue.testing.Http;
 import dev.polyqueue.testing.Slow;
 import dev.polyqueue.testing.TestServer;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -89,14 +91,19 @@ class SwaggerUiBrowserIT {
     static void start() {
         browser = Browser.start();
         server = TestServer.start(); // not shared: other tests may use the same queue names
-        // However slow the browser is, a message must not become visible again before it is deleted.
-        server.bean(ClockRegistry.class).freeze(server.bean(MnsSettings.class).account());
     }
 
     @BeforeEach
-    void openThePage() {
+    void openThePageOnAnEmptyServer() {
         browser.leave();
+        var reset = Http.request(server.url() + "/_polyqueue/accounts/default")
+                .header("Content-Type", "application/json")
+                .DELETE();
+        assertThat(Http.send(reset).statusCode()).isEqualTo(204);
+        // However slow the browser is, a message must not become visible again before it is deleted.
+        server.bean(ClockRegistry.class).freeze(server.bean(MnsSettings.class).account());
         browser.driver().get(server.url() + OpenApiConfiguration.PAGE);
+        browser.driver().executeScript("sessionStorage.clear()");
     }
 
     @AfterAll
@@ -115,7 +122,55 @@ class SwaggerUiBrowserIT {
         pick(document);
         assertShowsOperationsInOrder(document);
         assertShowsLink(browser.driver(), Document.of(document).root());
-        for (Operation step : steps(document)) {
+        run(document, steps(document));
+
+        assertThat(browser.complaints()).isEmpty();
+        assertThat(browser.requests())
+                .isNotEmpty()
+                .contains(url(document))
+                .allMatch(request -> request.startsWith(server.url() + "/"), "is to the server");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MNS, CreateQueue SendMessage ReceiveMessage DeleteMessage SendMessage ReceiveMessage BatchDeleteMessage",
+        "MNS, CreateQueue SendMessage BatchReceiveMessage ChangeMessageVisibility ChangeMessageVisibility DeleteMessage",
+        "MNS_JSON, SendMessage ReceiveMessage DeleteMessage SendMessage BatchReceiveMessage BatchDeleteMessage",
+        "SQS, CreateQueue SendMessage ReceiveMessage DeleteMessage SendMessage ReceiveMessage DeleteMessageBatch"
+    })
+    void aDeleteUsesTheLatestReceiptHandle(ApiDocument document, String ids) throws IOException {
+        pick(document);
+        run(document, Stream.of(ids.split(" ")).map(Document.of(document)::operation).toList());
+    }
+
+    @Test
+    void mnsLeavesTimeToReadAMessageBeforeDeletingIt() throws IOException {
+        ApiDocument mns = ApiDocument.MNS;
+        pick(mns);
+        run(mns, operations(mns, "CreateQueue", "SendMessage", "ReceiveMessage"));
+
+        String account = server.bean(MnsSettings.class).account();
+        server.bean(ClockRegistry.class).advance(account, Duration.ofMinutes(5));
+
+        run(mns, operations(mns, "DeleteMessage"));
+    }
+
+    @Test
+    void ociDeletesAMessageThatWasReceivedAlone() throws IOException {
+        ApiDocument oci = ApiDocument.OCI_QUEUE;
+        pick(oci);
+        run(oci, operations(oci, "CreateQueue", "PutMessages"));
+        WebElement get = open(Document.of(oci).operation("GetMessages"));
+        type(get, "limit", "1");
+        toggle(get);
+
+        run(oci, operations(oci, "GetMessages", "DeleteMessage"));
+        run(oci, operations(oci, "GetMessages", "UpdateMessages", "DeleteMessages"));
+    }
+
+    /** Executes the operations' first examples, and asserts that each succeeds. */
+    private static void run(ApiDocument document, List<Operation> steps) {
+        for (Operation step : steps) {
             if (document == ApiDocument.MNS_JSON) { // this API cannot create queues
                 Story.of(document, new Caller(server.url())).prepare(step);
             }
@@ -125,14 +180,9 @@ class SwaggerUiBrowserIT {
                     .as("%s of %s", step, document)
                     .startsWith("20")
                     .contains(BATCH_RESULTS.getOrDefault(step.id(), ""));
+            click(operation, "button.btn-clear"); // or a repeated step would find this response
             toggle(operation); // Swagger UI renders all open operations again after each change
         }
-
-        assertThat(browser.complaints()).isEmpty();
-        assertThat(browser.requests())
-                .isNotEmpty()
-                .contains(url(document))
-                .allMatch(request -> request.startsWith(server.url() + "/"), "is to the server");
     }
 
     /** {@code ExamplesIT} runs the examples in this order. */
