@@ -87,7 +87,10 @@ export function sourceName(source) {
 }
 
 /** Whether the queue's name, such as `billing-dlq`, already names the consumer group. */
-export const isGroupsDeadLetterQueue = (source) => source.queue === `${source.consumerGroup}-dlq`;
+export const isGroupsDeadLetterQueue = (source) => source.queue === deadLetterQueueName(source.consumerGroup);
+
+/** Names a consumer group's dead-letter queue as the server does. */
+export const deadLetterQueueName = (group) => `${group === PRIMARY ? 'primary' : group}-dlq`;
 
 /** OCI Queue's default name for the primary consumer group. */
 const PRIMARY = 'Primary Consumer Group';

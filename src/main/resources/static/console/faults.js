@@ -2,6 +2,7 @@ import { Component, h } from './preact.module.js';
 import { server } from './api.js';
 import { Form } from './form.js';
 import { tags, unseenHead } from './elements.js';
+import { deadLetterQueueName } from './entries.js';
 import { count } from './format.js';
 
 const { button, code, datalist, h2, input, label, option, p, section, select, table, tbody, td, th, thead, tr } = tags;
@@ -183,5 +184,5 @@ function failureText({ error, entries }) {
  * @param {ToolSchemas['FaultView']} fault
  */
 function queueName({ queue, consumerGroup }) {
-  return consumerGroup && queue.endsWith('-dlq') ? `${consumerGroup}-dlq` : queue;
+  return consumerGroup && queue.endsWith('-dlq') ? deadLetterQueueName(consumerGroup) : queue;
 }

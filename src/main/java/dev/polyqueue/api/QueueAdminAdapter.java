@@ -116,7 +116,7 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
     public final String deadLetterQueueName(Queue queue, ConsumerGroup group) {
         return ConsumerGroup.deadLetterGroup(
                 queue.consumerGroups().size() > 1 && this instanceof ConsumerGroupActions actions
-                        ? actions.groupName(queue, queue.ownerOf(group))
+                        ? actions.shortGroupName(queue, queue.ownerOf(group))
                         : queueName(queue));
     }
 
@@ -128,6 +128,9 @@ public abstract class QueueAdminAdapter implements ActionCatalog {
 
         /** The group name that its owner chose. */
         String groupName(Queue queue, ConsumerGroup consumerGroup);
+
+        /** Like {@link #groupName}, but {@code primary} for a primary group that still has its default name. */
+        String shortGroupName(Queue queue, ConsumerGroup consumerGroup);
 
         /**
          * The queue's groups for people to read: the primary one, and then by name. The queue has them by random IDs.

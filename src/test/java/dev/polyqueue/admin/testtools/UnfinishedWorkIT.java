@@ -29,7 +29,7 @@ class UnfinishedWorkIT {
     /** Each API has an input queue that dead-letters a message after one receive. */
     enum Input {
         SQS("orders", "orders-dead"),
-        OCI("jobs", "Primary Consumer Group-dlq"),
+        OCI("jobs", "primary-dlq"),
         MNS("mails", "mails-dead");
 
         final String queue;
@@ -252,7 +252,7 @@ class UnfinishedWorkIT {
                 .asString()
                 .contains("1 message was dead-lettered from " + input.queue, "sent event in " + input.deadLetters);
 
-        values(tools.get("events?type=sent&atLeast=1&queue=" + input.deadLetters.replace(" ", "%20")), "body");
+        values(tools.get("events?type=sent&atLeast=1&queue=" + input.deadLetters), "body");
         assertThat(warnings()).isEmpty();
     }
 

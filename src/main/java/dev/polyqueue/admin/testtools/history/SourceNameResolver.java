@@ -141,9 +141,9 @@ public final class SourceNameResolver {
      * dead letters, {@code billing-dlq}.
      */
     public List<String> groupNames(EventSource source) {
-        return consumerGroups(source).stream()
-                .map(name -> name + suffix((InQueue) source))
-                .toList();
+        return source instanceof InQueue in && in.isDeadLetterGroup()
+                ? List.of(ownDeadLetterQueue(in))
+                : consumerGroups(source);
     }
 
     /** Whether the text is one of the source's {@link #groupNames}, or the same with an OCID for the display name. */

@@ -13,6 +13,7 @@ import dev.polyqueue.api.oci.filter.InvalidFilterException;
 import dev.polyqueue.api.oci.message.MessageIds;
 import dev.polyqueue.api.oci.message.MessageMetadata;
 import dev.polyqueue.api.oci.message.PutMessagesDetailsEntry;
+import dev.polyqueue.api.oci.queue.Capabilities;
 import dev.polyqueue.api.oci.resource.OciConsumerGroup;
 import dev.polyqueue.api.oci.resource.OciQueue;
 import dev.polyqueue.api.oci.resource.ResourceAttributes;
@@ -112,6 +113,12 @@ final class OciQueueAdminAdapter extends QueueAdminAdapter implements ConsumerGr
     @Override
     public String groupName(Queue queue, ConsumerGroup consumerGroup) {
         return new OciConsumerGroup(new OciQueue(queue), consumerGroup).displayName();
+    }
+
+    @Override
+    public String shortGroupName(Queue queue, ConsumerGroup consumerGroup) {
+        String name = groupName(queue, consumerGroup);
+        return consumerGroup.primary() && name.equals(Capabilities.DEFAULT_PRIMARY_NAME) ? ConsumerGroup.PRIMARY : name;
     }
 
     @Override
