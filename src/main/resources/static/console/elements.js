@@ -121,6 +121,11 @@ export function reveal(element) {
   element?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }
 
+/** Separates links with commas. Each moves to the next line as a whole, and breaks only if it is longer than a line. */
+export function linkList(links) {
+  return links.map((link, i) => [i > 0 && ' ', span({ class: 'unbroken' }, link, i < links.length - 1 && ',')]);
+}
+
 /** A column heading that only screen readers get. */
 export function unseenHead(name, kind = '') {
   return th({ class: kind }, span({ class: 'unseen' }, name));

@@ -99,24 +99,21 @@ export class MessagePanel extends Component {
           searched: searchedText(route.filters),
         }),
       ],
-      div(
-        { class: 'about' },
-        message.attributes?.length > 0 &&
-          section(
-            h2('Attributes'),
-            dl(
-              message.attributes.map((attribute) => [
-                dt({ title: attribute.type }, attribute.name),
-                dd(
-                  { dir: 'auto' },
-                  attribute.binary ? pre(dump(fromBase64(attribute.value))) : attribute.value,
-                  !/^(String)?$/i.test(attribute.type) && small(` ${attribute.type}`),
-                ),
-              ]),
-            ),
+      message.attributes?.length > 0 &&
+        section(
+          h2('Attributes'),
+          dl(
+            message.attributes.map((attribute) => [
+              dt({ title: attribute.type }, attribute.name),
+              dd(
+                { dir: 'auto' },
+                attribute.binary ? pre(dump(fromBase64(attribute.value))) : attribute.value,
+                !/^(String)?$/i.test(attribute.type) && small(` ${attribute.type}`),
+              ),
+            ]),
           ),
-        message.history?.length > 0 && section(history(message.history, this.props.queue.consumerGroupCount > 1)),
-      ),
+        ),
+      message.history?.length > 0 && section(history(message.history, this.props.queue.consumerGroupCount > 1)),
       section(h2('Details'), this.facts(message, clock)),
       Object.keys(message.systemAttributes ?? {}).length > 0 &&
         section(

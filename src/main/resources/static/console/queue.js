@@ -7,13 +7,14 @@ import { queueAddress } from './command.js';
 import { ComposePanel } from './compose.js';
 import { ask } from './dialog.js';
 import { DroppedNotice } from './dropped.js';
-import { copyButton, curves, mark, reveal, staleCountsNotice, tags } from './elements.js';
+import { copyButton, curves, linkList, mark, reveal, staleCountsNotice, tags } from './elements.js';
 import { Clock, count, messages, rate, Rates } from './format.js';
 import { ConsumerGroups, groupName } from './groups.js';
 import { ImportPanel } from './import.js';
 import { MessageList } from './list.js';
 import { MessageGroupsScreen } from './message-groups.js';
 import { MessagePanel } from './message.js';
+import { ownerOf } from './recipients.js';
 import { address, IMPORT, NEW } from './route.js';
 import { Settings } from './settings.js';
 import { stateNames } from './states.js';
@@ -40,6 +41,9 @@ const VIEWS = [
   ['activity', 'Activity', () => true],
   ['settings', 'Settings', () => true],
 ];
+
+/** The tabs that are about the whole queue, whichever consumer group is selected. */
+const QUEUE_VIEWS = ['groups', 'activity', 'settings'];
 
 /** The age of the oldest message uses the server's clock, even if a test has moved the account's. */
 const REAL_TIME = new Clock();
@@ -84,6 +88,12 @@ export class QueueScreen extends Component {
       groups.find(({ enabled, deadLettersOf }) => enabled && !deadLettersOf) ??
       groups[0]
     );
+  }
+
+  /** Whether the page is about one consumer group or its dead letters, rather than the whole queue. */
+  isGroupPage() {
+    const isPart = this.state.queue.consumerGroupCount > 1 || Boolean(this.group().deadLettersOf);
+    return isPart && !QUEUE_VIEWS.includes(this.props.route.filters.view);
   }
 
   /** The route with the group that is shown, since a request without a group is about the primary one. */
@@ -189,7 +199,7 @@ export class QueueScreen extends Component {
     const sibling = (other) => address({ queue: { api, account, region, key: other } });
     const { result } = this.state;
     const { kind, text: url } = queueAddress(queue);
-    const deadGroup = queue.groups.find(({ deadLettersOf, visible: dead }) => deadLettersOf && dead !== 0);
+    const overview = address({ queue, filters: { view: queue.consumerGroupCount > 1 ? 'groups' : '' } });
     const isMoving = redrive && (redrive.status === 'RUNNING' || redrive.status === 'CANCELLING');
     return [
       div(
@@ -198,31 +208,25 @@ export class QueueScreen extends Component {
           h1(
             a({ href: address({}), class: 'quiet' }, 'Queues'),
             span({ class: 'quiet' }, '/'),
-            name,
-            this.group().deadLettersOf && [span({ class: 'quiet' }, '/'), this.group().displayName],
+            this.isGroupPage()
+              ? [a({ href: overview, class: 'quiet' }, name), span({ class: 'quiet' }, '/'), this.group().displayName]
+              : name,
             span({ class: 'tag' }, api),
             fifo && span({ class: 'tag' }, 'FIFO'),
           ),
           small(
             span({ class: 'address' }, code(url), copyButton(url, `Copy ${kind}`)),
             `${account} · ${region}`,
-            queue.deadLetters > 0 &&
-              a(
-                { class: 'alarm', href: address({ queue, filters: { group: deadGroup?.name } }) },
-                mark('dead'),
-                `${count(queue.deadLetters)} dead ${queue.deadLetters === 1 ? 'letter' : 'letters'}`,
-              ),
-            deadLetterQueue && span(' · dead-letter queue ', a({ href: sibling(deadLetterQueue) }, deadLetterQueue)),
+            this.deadLetterLink(queue),
+            deadLetterQueue &&
+              span(' · sends dead letters to ', linkList([a({ href: sibling(deadLetterQueue) }, deadLetterQueue)])),
             sources.length > 0 &&
               span(
-                ' · dead letters from ',
-                sources.map((source, i) => [i > 0 && ', ', a({ href: sibling(source) }, source)]),
+                ' · holds dead letters from ',
+                linkList(sources.map((source) => a({ href: sibling(source) }, source))),
               ),
             queue.mappings.length > 0 &&
-              span(
-                ' · triggers ',
-                queue.mappings.map((mapping, i) => [i > 0 && ', ', trigger(queue, mapping)]),
-              ),
+              span(' · triggers ', linkList(queue.mappings.map((mapping) => trigger(queue, mapping)))),
           ),
         ),
         !server.readOnly &&
@@ -238,7 +242,7 @@ export class QueueScreen extends Component {
             sources.length > 0 &&
               button({ type: 'button', disabled: isMoving || !visible, onClick: this.redrive }, 'Redrive all'),
             button({ type: 'button', onClick: this.purge }, 'Purge'),
-            button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'),
+            !this.isGroupPage() && button({ type: 'button', class: 'quiet', onClick: this.remove }, 'Delete queue'),
           ),
       ),
       // The send form gives its own reasons
@@ -270,6 +274,23 @@ export class QueueScreen extends Component {
           ),
         ),
     ];
+  }
+
+  /**
+   * Counts the dead letters of the queue or consumer group that the heading names.
+   *
+   * @param {Queue} queue
+   */
+  deadLetterLink(queue) {
+    const owner = this.isGroupPage() && ownerOf(queue, this.group());
+    const group = queue.groups.find((each) =>
+      owner ? each.deadLettersOf === owner.name : each.deadLettersOf && total(each) !== 0,
+    );
+    const size = group && (owner ? total(group) : queue.deadLetters);
+    return (
+      size > 0 &&
+      a({ class: 'alarm', href: address({ queue, filters: { group: group.name } }) }, mark('dead'), deadLetters(size))
+    );
   }
 
   /** @param {Schemas['RedriveView']} redrive */
@@ -319,7 +340,13 @@ export class QueueScreen extends Component {
           queue.groups.map((group) => option({ value: group.name }, `${groupName(group, queue)} (${size(group)})`)),
         ),
       ),
-      hasGroups && span(`${messages(total(queue))} across all consumer groups`),
+      hasGroups &&
+        !this.group().deadLettersOf &&
+        span(
+          messages(total(queue)),
+          queue.deadLetters > 0 && ` and ${deadLetters(queue.deadLetters)}`,
+          ' across all consumer groups',
+        ),
     );
   }
 
@@ -354,27 +381,32 @@ export class QueueScreen extends Component {
           title,
         ),
       ),
-      span(
-        { class: 'facts' },
-        curves(['deleted', 'sent'].map((name) => ({ name, values: this.rates.series(name) }))),
-        this.rates.of('sent') + this.rates.of('deleted') > 0 &&
-          span(`${rate(this.rates.of('sent'))} sent/s · ${rate(this.rates.of('deleted'))} deleted/s`),
-        queue.oldest && span(`oldest ${REAL_TIME.since(queue.oldest)}`),
-      ),
+      // The server measures these only for the whole queue
+      !this.isGroupPage() &&
+        span(
+          { class: 'facts' },
+          curves(['deleted', 'sent'].map((name) => ({ name, values: this.rates.series(name) }))),
+          this.rates.of('sent') + this.rates.of('deleted') > 0 &&
+            span(`${rate(this.rates.of('sent'))} sent/s · ${rate(this.rates.of('deleted'))} deleted/s`),
+          queue.oldest && span(`oldest ${REAL_TIME.since(queue.oldest)}`),
+        ),
     );
   }
 
   purge = () => {
     const { queue } = this.state;
-    const { name: group, ...shown } = this.group();
+    const { name: group, displayName, deadLettersOf } = this.group();
     const isAll = queue.groups.length === 1;
+    const hasGroups = queue.consumerGroupCount > 1;
+    const name = hasGroups || deadLettersOf ? displayName : queue.name;
+    const kind = deadLettersOf ? 'dead-letter queue' : hasGroups ? 'consumer group' : 'queue';
+    const kept =
+      hasGroups || deadLettersOf ? ` The rest of “${queue.name}” is not affected.` : ' Its dead letters are kept.';
     const hidden = `including those that are ${stateNames(queue.api).inFlight.toLowerCase()}`;
     ask({
-      title: `Purge ${shown.deadLettersOf ? shown.displayName : queue.name}?`,
-      text: isAll
-        ? `This deletes all messages in the queue, ${hidden}.`
-        : `This deletes only the messages in “${groupName({ name: group, ...shown }, queue)}”, ${hidden}.`,
-      name: queue.name,
+      title: `Purge ${name}?`,
+      text: `This deletes all messages in the ${kind} “${name}”, ${hidden}.${isAll ? '' : kept}`,
+      name,
       action: 'Purge',
       run: () => this.api.request('POST', '/purge', { group: isAll ? '' : group }).then(() => this.changed()),
     });
@@ -408,6 +440,11 @@ export class QueueScreen extends Component {
       run: () => this.api.request('POST', '/redrive').then(() => this.live?.now()),
     });
   };
+}
+
+/** @param {number} size */
+function deadLetters(size) {
+  return `${count(size)} dead ${size === 1 ? 'letter' : 'letters'}`;
 }
 
 /** @param {Queue | ConsumerGroup} counted */

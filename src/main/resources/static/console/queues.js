@@ -1,7 +1,7 @@
 import { Component, h } from './preact.module.js';
 import { get, Live, queueFileLink, server } from './api.js';
 import { ociCommand, SERVER } from './command.js';
-import { copyable, curves, mark, named, SearchField, staleCountsNotice, tags, when } from './elements.js';
+import { copyable, curves, linkList, mark, named, SearchField, staleCountsNotice, tags, when } from './elements.js';
 import { Clock, count, duration, rate, Rates } from './format.js';
 import { address, DEFAULT_ACCOUNTS, filter } from './route.js';
 import { sharedStateNames } from './states.js';
@@ -224,7 +224,7 @@ export class QueuesScreen extends Component {
         { class: 'name' },
         a({ class: 'row', href }, name),
         isAlarming && named('dead', 'Has dead letters'),
-        deadLetters > 0 && span({ class: 'alarm', title: 'Dead letters' }, mark('dead'), count(deadLetters)),
+        deadLetters > 0 && span({ class: 'alarm unbroken', title: 'Dead letters' }, mark('dead'), count(deadLetters)),
         dropped > 0 &&
           a(
             {
@@ -242,11 +242,12 @@ export class QueuesScreen extends Component {
           ),
         small(
           queue.consumerGroupCount > 1 && span(`totals across ${queue.consumerGroupCount} consumer groups`),
-          deadLetterQueue && span('dead-letter queue ', a({ href: sibling(deadLetterQueue) }, deadLetterQueue)),
+          deadLetterQueue &&
+            span('sends dead letters to ', linkList([a({ href: sibling(deadLetterQueue) }, deadLetterQueue)])),
           sources.length > 0 &&
             span(
-              'dead letters from ',
-              sources.slice(0, 3).map((source, i) => [i > 0 && ', ', a({ href: sibling(source) }, source)]),
+              'holds dead letters from ',
+              linkList(sources.slice(0, 3).map((source) => a({ href: sibling(source) }, source))),
               sources.length > 3 && ` and ${sources.length - 3} more`,
             ),
           queue.secondsSincePoll >= 0 &&

@@ -107,7 +107,7 @@ class ConsoleBrowserIT {
         pages.resize("dark", 1280);
         int left = row.getRect().getX();
         row.click();
-        WebElement history = pages.see(By.cssSelector(".history li")); // below the attributes, or beside them
+        WebElement history = pages.see(By.cssSelector(".history li"));
         assertThat(pages.see(By.cssSelector("article pre")).getText()).contains("12345678901234567890");
         assertThat(history.getRect().getY() + history.getRect().getHeight()).isLessThan(800);
         assertThat(row.getRect().getX()).isEqualTo(left);

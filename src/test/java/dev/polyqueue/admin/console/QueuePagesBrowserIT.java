@@ -1,0 +1,184 @@
+package dev.polyqueue.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.polyqueue.testing.Http;
+import dev.polyqueue.testing.Slow;
+import dev.polyqueue.testing.TestServer;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import tools.jackson.databind.JsonNode;
+
+/** The queue list and a queue's pages make clear which queue or consumer group they are about. */
+@Slow
+class QueuePagesBrowserIT {
+
+    private static final String PRIMARY = "Primary Consumer Group";
+
+    private final ConsolePages pages = new ConsolePages(TestServer.shared());
+    private final ConsoleClient client = new ConsoleClient(TestServer.shared());
+
+    @AfterEach
+    void closeBrowser() {
+        pages.close();
+    }
+
+    @Test
+    void aQueuesNameIsTheProminentLinkAndItsRemarkIsBelowIt() {
+        client.createQueue("all-failed-mails");
+        client.createQueueWithDeadLetters("mails", "all-failed-mails");
+        client.createQueue("x".repeat(80));
+        client.createQueueWithDeadLetters("y".repeat(80), "x".repeat(80));
+        pages.open("?sort=name&account=" + client.account);
+        pages.seeTexts("a.row", "all-failed-mails", "mails", "x".repeat(80), "y".repeat(80));
+        WebElement name = pages.see(By.xpath("//a[@class='row'][.='mails']"));
+        WebElement other = pages.see(By.xpath("//small//a[.='all-failed-mails']"));
+
+        for (int width : List.of(1280, 430, 390)) {
+            pages.resize("light", width);
+            assertThat(other.getRect().y).isGreaterThanOrEqualTo(name.getRect().y + name.getRect().height);
+            assertThat(other.getRect().height).as("one line at %d pixels", width).isLessThan(24);
+        }
+        assertThat(name.getCssValue("color"))
+                .isEqualTo(pages.see(By.cssSelector(".top [aria-current]")).getCssValue("color"))
+                .isNotEqualTo(other.getCssValue("color"));
+        assertThat(pages.texts(".name small"))
+                .startsWith("holds dead letters from mails", "sends dead letters to all-failed-mails");
+        pages.picture("queue-remarks");
+
+        pages.see(By.xpath("//small//a[starts-with(., 'yyy')]")).click();
+        pages.press("Purge");
+        pages.picture("long-names");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"billing, 2 dead letters", "billing-dlq, 2 dead letters", PRIMARY + ", 1 dead letter"})
+    void aGroupsPageCountsItsOwnDeadLetters(String group, String count) {
+        createOrders();
+        open("orders", group);
+
+        pages.seeTexts(".heading .alarm", count);
+        pages.seeTexts("h1", "Queues/orders/" + group + "OCI");
+        assertThat(pages.buttons()).contains("Purge").doesNotContain("Delete queue");
+
+        pages.see(By.linkText("orders")).click();
+        pages.seeTexts(".heading .alarm", "3 dead letters");
+        assertThat(pages.buttons()).contains("Delete queue");
+    }
+
+    @Test
+    void aQueueWithoutGroupsCanBeDeletedFromItsOwnPageButNotFromThatOfItsDeadLetters() {
+        client.declare("oci: {queues: [{displayName: jobs, compartmentId: shop, deadLetterQueueDeliveryCount: 1}]}");
+        open("jobs", "jobs-dlq");
+        assertThat(pages.buttons()).contains("Purge").doesNotContain("Delete queue");
+
+        pages.see(By.linkText("jobs")).click();
+        pages.seeText("Delete queue");
+        pages.press("Purge");
+        pages.seeText("in the queue “jobs”, including those that are in flight. Its dead letters are kept.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"billing, consumer group, billing-dlq", "billing-dlq, dead-letter queue, billing"})
+    void aPurgeNamesWhatItEmpties(String group, String kind, String kept) {
+        createOrders();
+        open("orders", group);
+        pages.press("Purge");
+
+        assertThat(pages.see(By.tagName("dialog")).getText())
+                .contains("Purge " + group + "?", kind + " “" + group + "”", "Type " + group + " to confirm");
+        pages.picture("purge-" + group);
+        pages.see(By.cssSelector("dialog input")).sendKeys(group, Keys.ENTER);
+
+        pages.seeTexts(".tabs a:first-child", "All0");
+        assertThat(messages(group(kept).at("/name").stringValue())).isNotEmpty();
+        assertThat(messages("primary")).hasSize(2);
+    }
+
+    @Test
+    void thePrimaryGroupsDeadLettersHaveAShortName() {
+        createOrders();
+        open("orders", "billing");
+        assertThat(pages.texts(".group-menu option")).anyMatch(text -> text.startsWith("primary-dlq ("));
+
+        pages.open("tail?account=" + client.account);
+        pages.see(By.xpath("//tr[contains(., 'primary-dlq')]//a")).click();
+        pages.see(By.xpath("//dd/a[.='primary-dlq']")).click();
+        pages.seeTexts("h1", "Queues/orders/primary-dlq" + "OCI");
+        pages.picture("primary-dead-letters");
+    }
+
+    @Test
+    void aHistoryIsAsWideAsTheBodyEvenIfTheMessageHasAttributes() {
+        client.sendWithAttribute(client.createQueue("mails"), "Hello", "source", "shop");
+        pages.resize("light", 1400);
+        pages.open("SQS/" + client.account + "/us-east-1/mails");
+        pages.see(By.linkText("Hello")).click();
+
+        assertThat(pages.see(By.className("history")).getRect().width)
+                .isEqualTo(pages.see(By.className("content")).getRect().width);
+    }
+
+    /** Of three orders, the primary group dead-letters one, and billing two. */
+    private void createOrders() {
+        client.declare("""
+                oci:
+                  queues:
+                    - displayName: orders
+                      compartmentId: shop
+                      deadLetterQueueDeliveryCount: 1
+                      capabilities: [{type: CONSUMER_GROUPS}]
+                      consumerGroups: [{displayName: billing, deadLetterQueueDeliveryCount: 1}]
+                """);
+        client.post("/orders/messages", "{\"body\":\"first\"}");
+        deadLetterAll(PRIMARY, 1);
+        client.post("/orders/messages", "{\"body\":\"second\"}");
+        deadLetterAll("billing", 2);
+        client.post("/orders/messages", "{\"body\":\"third\"}");
+    }
+
+    private void deadLetterAll(String displayName, int count) {
+        JsonNode group = group(displayName);
+        String url = "%s/20210201/queues/%s/messages?timeoutInSeconds=0&visibilityInSeconds=0&consumerGroupId=%s"
+                .formatted(
+                        TestServer.shared().url(),
+                        client.get("/orders").at("/attributes/id").stringValue(),
+                        group.at("/id").stringValue());
+        await().untilAsserted(() -> {
+            Http.send(Http.request(url)
+                    .header("Authorization", "Signature keyId=\"ocid1.tenancy.oc1.." + client.account + "/user/key\""));
+            assertThat(messages(group.at("/name").stringValue() + "-dlq")).hasSize(count);
+        });
+    }
+
+    private JsonNode group(String displayName) {
+        return client.get("/orders")
+                .at("/groups")
+                .valueStream()
+                .filter(group -> group.at("/displayName").stringValue().equals(displayName))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<JsonNode> messages(String group) {
+        return client.get("/orders/messages?group=" + group).at("/messages").valueStream().toList();
+    }
+
+    private void open(String name, String group) {
+        JsonNode queue = client.get("/" + name);
+        pages.open("OCI/%s/%s/%s?group=%s"
+                .formatted(
+                        queue.at("/account").stringValue(),
+                        queue.at("/region").stringValue(),
+                        queue.at("/key").stringValue(),
+                        ConsoleClient.encode(group)));
+        pages.see(By.className("tabs"));
+    }
+}
