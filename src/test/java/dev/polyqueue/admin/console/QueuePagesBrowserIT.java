@@ -44,7 +44,9 @@ class QueuePagesBrowserIT {
         for (int width : List.of(1280, 430, 390)) {
             pages.resize("light", width);
             assertThat(other.getRect().y).isGreaterThanOrEqualTo(name.getRect().y + name.getRect().height);
-            assertThat(other.getRect().height).as("one line at %d pixels", width).isLessThan(24);
+            assertThat(other.getRect().height)
+                    .as("one line at %d pixels", width)
+                    .isLessThan(24);
         }
         assertThat(name.getCssValue("color"))
                 .isEqualTo(pages.see(By.cssSelector(".top [aria-current]")).getCssValue("color"))
@@ -168,7 +170,10 @@ class QueuePagesBrowserIT {
     }
 
     private List<JsonNode> messages(String group) {
-        return client.get("/orders/messages?group=" + group).at("/messages").valueStream().toList();
+        return client.get("/orders/messages?group=" + group)
+                .at("/messages")
+                .valueStream()
+                .toList();
     }
 
     private void open(String name, String group) {

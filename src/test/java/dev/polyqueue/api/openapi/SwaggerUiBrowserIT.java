@@ -140,7 +140,9 @@ class SwaggerUiBrowserIT {
     })
     void aDeleteUsesTheLatestReceiptHandle(ApiDocument document, String ids) throws IOException {
         pick(document);
-        run(document, Stream.of(ids.split(" ")).map(Document.of(document)::operation).toList());
+        run(
+                document,
+                Stream.of(ids.split(" ")).map(Document.of(document)::operation).toList());
     }
 
     @Test
