@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What run.sh fetches: the peer, and the one library of the benchmark that the server does not have. -->
+<!-- What run.sh fetches: ElasticMQ, and the benchmark's libraries that the server does not have. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.polyqueue</groupId>
@@ -17,6 +17,11 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>4.7.7</version>
+    </dependency>
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <version>5.25.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -11,6 +11,6 @@ rm -rf "$build"
 mvn -q -B -f bench/pom.xml dependency:copy-dependencies -DoutputDirectory="$build/libraries" -Dmdep.stripVersion=true
 # the benchmark uses the server's libraries, which are nested in the executable jar
 java -Djarmode=tools -jar target/polyqueue.jar extract --destination "$build/server"
-classpath=$build/classes:$build/server/polyqueue.jar:$build/libraries/picocli.jar
+classpath=$build/classes:$build/server/polyqueue.jar:$build/libraries/picocli.jar:$build/libraries/amqp-client.jar
 javac -proc:none -d "$build/classes" -cp "$classpath" bench/src/dev/polyqueue/bench/*.java
 exec java -XX:+UseSerialGC -Xmx512m -Dbench.libraries="$build/libraries" -cp "$classpath" dev.polyqueue.bench.Benchmark "$@"

@@ -3,6 +3,7 @@ package dev.polyqueue.bench;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,12 @@ public final class Benchmark implements Callable<Integer> {
     @ArgGroup(exclusive = false, multiplicity = "0..*", heading = "To add a contender, any number of times:%n")
     private List<Polyqueue> added = new ArrayList<>();
 
+    @Option(names = "--pgmq", paramLabel = "URL", description = "Add pgmq: a JDBC URL with user and password")
+    private String pgmqUrl;
+
+    @Option(names = "--rabbitmq", paramLabel = "URI", description = "Add a running RabbitMQ, such as amqp://localhost")
+    private URI rabbitMqUri;
+
     @Mixin
     private Timing timing;
 
@@ -87,6 +94,12 @@ public final class Benchmark implements Callable<Integer> {
     public Integer call() throws Exception {
         List<Contender> contenders = new ArrayList<>(chosen.isEmpty() && added.isEmpty() ? BUILT_IN : chosen);
         contenders.addAll(added);
+        if (pgmqUrl != null) {
+            contenders.add(new Pgmq(new Database(pgmqUrl)));
+        }
+        if (rabbitMqUri != null) {
+            contenders.add(new RabbitMq(rabbitMqUri));
+        }
         contenders.removeIf(contender -> cases.stream().noneMatch(contender::runs));
         if (contenders.isEmpty()
                 || contenders.stream().map(Contender::name).distinct().count() < contenders.size()) {

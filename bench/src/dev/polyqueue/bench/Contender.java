@@ -9,4 +9,8 @@ interface Contender {
     boolean runs(Case candidate);
 
     void start(Deployment deployment) throws Exception;
+
+    default Workload workload(Case measured, Deployment deployment) throws Exception {
+        return measured.setup().on(deployment);
+    }
 }

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  */
 final class Cycle implements Workload {
 
-    private static final int DEFAULT_CLIENTS = 64;
-    private static final int MIN_LEAD = 320;
+    static final int DEFAULT_CLIENTS = 64;
+    static final int MIN_LEAD = 320;
     private static final int WAIT_SECONDS = 2;
     private static final Duration LOST_AFTER = Duration.ofSeconds(30);
 

@@ -22,7 +22,10 @@ record Measurement(double value, double p99, long messages, Usage usage) {
         long countBefore = count.getAsLong();
         client.runFor(duration);
         long messages = count.getAsLong() - countBefore;
-        Usage usage = deployment.usage().minus(before);
+        return ofRate(deployment.usage().minus(before), messages);
+    }
+
+    static Measurement ofRate(Usage usage, long messages) {
         return new Measurement(messages / usage.elapsed(), Double.NaN, messages, usage);
     }
 

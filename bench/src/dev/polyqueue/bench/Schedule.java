@@ -68,7 +68,7 @@ record Schedule(Map<Contender, Deployment> contenders, Timing timing, Results re
                 if (contender.runs(next)) {
                     Deployment deployment = contenders.get(contender);
                     entries.add(
-                            new Entry(next, contender, deployment, next.setup().on(deployment)));
+                            new Entry(next, contender, deployment, contender.workload(next, deployment)));
                 }
             }
         }
